@@ -31,6 +31,7 @@
     <modules>
         <module>bom</module>
         <module>topology</module>
+        <module>extras/agent-files</module>
         <module>harness-core</module>
         <module>chaos</module>
         <module>cloud-adapter-do</module>
@@ -222,6 +223,11 @@
             <dependency>
                 <groupId>io.nonet</groupId>
                 <artifactId>nonet-cloud-adapter-do</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.nonet</groupId>
+                <artifactId>nonet-agent-files</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

@@ -15,6 +15,12 @@
             <groupId>io.nonet</groupId>
             <artifactId>nonet-topology</artifactId>
         </dependency>
+        <!-- For like. The harness finds it as a service, and works without it. -->
+        <dependency>
+            <groupId>io.nonet</groupId>
+            <artifactId>nonet-agent-files</artifactId>
+            <scope>runtime</scope>
+        </dependency>
         <dependency>
             <groupId>com.fasterxml.jackson.core</groupId>
             <artifactId>jackson-annotations</artifactId>

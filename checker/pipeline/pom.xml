@@ -41,6 +41,10 @@
             <artifactId>nonet-trial</artifactId>
         </dependency>
         <dependency>
+            <groupId>io.nonet</groupId>
+            <artifactId>nonet-agent-files</artifactId>
+        </dependency>
+        <dependency>
             <groupId>org.awaitility</groupId>
             <artifactId>awaitility</artifactId>
         </dependency>

@@ -8,7 +8,7 @@ import io.nonet.chaos.internal.FaultJson;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Waiting;
-import io.nonet.observe.internal.FileErrors;
+import io.nonet.support.internal.FileErrors;
 import io.nonet.observe.internal.OwnerOnly;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

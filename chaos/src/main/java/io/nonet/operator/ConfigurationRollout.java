@@ -1,15 +1,15 @@
 package io.nonet.operator;
 
+import io.nonet.topology.settings.internal.ConfigurationFiles;
 import io.nonet.cluster.Reconfiguration;
 import io.nonet.cluster.internal.NamedNode;
 import io.nonet.cluster.internal.NodeResolver;
-import io.nonet.observe.internal.FileErrors;
+import io.nonet.support.internal.FileErrors;
 import io.nonet.operator.internal.Words;
 import io.nonet.topology.Agent;
-import io.nonet.topology.ConfigurationFile;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.TopologyException;
-import io.nonet.topology.internal.Utf8;
+import io.nonet.support.internal.Utf8;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -73,7 +73,7 @@ final class ConfigurationRollout {
     }
 
     private Reconfiguration of(Agent agent) {
-        return Reconfiguration.on(session.cluster(), ConfigurationFile.of(agent, name, text));
+        return Reconfiguration.on(session.cluster(), ConfigurationFiles.of(agent, name, text));
     }
 
     /** Both agents refuse most keys that they do not know, so most files suit only one. */

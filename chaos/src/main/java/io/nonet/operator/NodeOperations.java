@@ -9,7 +9,6 @@ import io.nonet.operator.internal.Words;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
-import io.nonet.topology.TopologyParts;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -55,7 +54,7 @@ record NodeOperations(Session session) {
 
     private List<String> removedEarlier(List<String> words) {
         Topology topology = cluster().topology();
-        return TopologyParts.of(topology).earlierNodes().stream()
+        return topology.earlierNodes().stream()
                 .flatMap(List::stream)
                 .filter(node -> !topology.nodes().contains(node))
                 .map(NodeSpec::name)

@@ -6,7 +6,7 @@ import io.nonet.cli.internal.command.Terminal;
 import io.nonet.jobs.internal.settings.WrongSettingException;
 import io.nonet.junit.Story;
 import io.nonet.observe.internal.RunFileException;
-import io.nonet.topology.internal.NearestWord;
+import io.nonet.support.internal.NearestWord;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -45,7 +45,7 @@ import io.nonet.topology.NodeGroup;
 import io.nonet.topology.Role;
 import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
-import io.nonet.topology.TopologyBuilder;
+import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;
 import io.nonet.topology.file.TopologyFile;
 import java.io.IOException;
@@ -233,7 +233,7 @@ class ReleasedFilesTest {
                 .containsExactly(expected.nodes(), true, true, true);
     }
 
-    private static TopologyBuilder mixed() {
+    private static Topology.Builder mixed() {
         return Topology.builder()
                 .name("mixed")
                 .consulServers(1)

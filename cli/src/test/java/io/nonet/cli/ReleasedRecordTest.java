@@ -1,5 +1,6 @@
 package io.nonet.cli;
 
+import io.nonet.topology.profiles.internal.AgentProfiles;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cli.internal.export.Export;
@@ -9,7 +10,6 @@ import io.nonet.observe.internal.KeptRun;
 import io.nonet.reports.ReportFormat;
 import io.nonet.reports.model.RunReader;
 import io.nonet.topology.Topology;
-import io.nonet.topology.TopologyParts;
 import io.nonet.topology.file.TopologyFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -56,7 +56,7 @@ class ReleasedRecordTest {
         Topology labelled =
                 TopologyText.read("seventh", released("topology-label")).orElseThrow();
 
-        assertThat(TopologyParts.of(labelled).like().orElseThrow().folder()).isEqualTo("production");
+        assertThat(AgentProfiles.of(labelled).orElseThrow().folder()).isEqualTo("production");
         assertThat(settings(labelled)).contains("leave_on_interrupt = true", "deadline = \"1m\"");
         // That cluster has no packet filter, but a replay gets one.
         assertThat(labelled.allow()).containsExactly("all");
@@ -73,7 +73,7 @@ class ReleasedRecordTest {
     }
 
     private static List<String> settings(Topology topology) {
-        return TopologyParts.of(topology).like().orElseThrow().profiles().stream()
+        return AgentProfiles.of(topology).orElseThrow().profiles().stream()
                 .flatMap(profile -> profile.hcl().lines())
                 .map(String::strip)
                 .toList();

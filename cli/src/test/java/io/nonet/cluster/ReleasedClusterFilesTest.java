@@ -12,7 +12,7 @@ import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
 import io.nonet.topology.file.TopologyFile;
 import io.nonet.topology.internal.Components;
-import io.nonet.topology.internal.VersionNumber;
+import io.nonet.topology.names.internal.VersionNumber;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

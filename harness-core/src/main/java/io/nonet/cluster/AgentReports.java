@@ -24,7 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * <p>While a fault is active, an agent that has answered before is not asked again: without a leader, Consul's answer can take seconds,
  * which would be part of what the caller measures.
  */
-final class AgentReports {
+public final class AgentReports {
     private final Cluster cluster;
     private final Map<Question, JsonNode> answers = new ConcurrentHashMap<>();
 
@@ -74,7 +74,7 @@ final class AgentReports {
     }
 
     /** Forgets the cached report of an agent whose settings may have changed. */
-    void forget(NodeSpec node, Agent agent) {
+    public void forget(NodeSpec node, Agent agent) {
         answers.keySet()
                 .removeIf(asked -> asked.agent() == agent && asked.node().equals(node));
     }

@@ -28,9 +28,9 @@ import java.util.function.Supplier;
  *
  * @param limit the time for the agent to answer, and then for the node's checks to pass; a slow host and slower timers get longer
  */
-record AgentRestart(Cluster cluster, NodeSpec node, Agent agent, Duration limit) {
+public record AgentRestart(Cluster cluster, NodeSpec node, Agent agent, Duration limit) {
     /** A server may convert its data first. Then it reads its Raft log again and waits for the leader. */
-    static final Duration START_LIMIT = Duration.ofMinutes(1);
+    public static final Duration START_LIMIT = Duration.ofMinutes(1);
 
     /** An agent may crash once for another reason than its configuration. */
     private static final int MOST_PROCESSES = 3;
@@ -51,7 +51,7 @@ record AgentRestart(Cluster cluster, NodeSpec node, Agent agent, Duration limit)
     }
 
     /** Waits only for an answer. */
-    void runWithoutCatchingUp() {
+    public void runWithoutCatchingUp() {
         run(false, false, () -> {});
     }
 

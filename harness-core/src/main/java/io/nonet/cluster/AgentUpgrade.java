@@ -5,7 +5,7 @@ import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Procedure;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
-import io.nonet.topology.VersionFacts;
+import io.nonet.topology.versions.internal.VersionFacts;
 import io.nonet.topology.config.internal.MachineFiles;
 import java.time.Duration;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.nonet.cluster;
 
+import io.nonet.topology.profiles.internal.AgentProfiles;
 import io.nonet.client.ClientException;
 import io.nonet.client.vault.VaultClient;
 import io.nonet.cluster.internal.Listening;
@@ -11,7 +12,6 @@ import io.nonet.topology.Agent;
 import io.nonet.topology.ConfigurationFile;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
-import io.nonet.topology.TopologyParts;
 import io.nonet.topology.internal.VaultAccess;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,7 +34,7 @@ import org.awaitility.core.ConditionTimeoutException;
  *
  * <p>With ACLs, all secrets are already in the configurations. This creates their tokens once there is a leader.
  */
-final class Boot {
+public final class Boot {
     /** The pause between two checks, for each agent that is still silent: asking more often would slow down their start. */
     private static final Duration PAUSE_PER_AGENT = Duration.ofMillis(10);
 
@@ -309,13 +309,13 @@ final class Boot {
             return "";
         }
         return Stream.concat(
-                        TopologyParts.of(topology).like().map(like -> "the settings of " + like.folder()).stream(),
+                        AgentProfiles.of(topology).map(like -> "the settings of " + like.folder()).stream(),
                         topology.configurationOf(agent, node).stream().map(ConfigurationFile::name))
                 .collect(Collectors.joining(", "));
     }
 
     /** A sentence with the last lines of a log. Without duplicates: an agent that crashes logs the same at each start. */
-    static String endOfLog(Machine machine, Service service) {
+    public static String endOfLog(Machine machine, Service service) {
         return machine.log(service, 10)
                 .lines()
                 .filter(line -> !line.isBlank())

@@ -21,7 +21,7 @@ import io.nonet.topology.TopologyException;
 import io.nonet.topology.config.internal.MachineFile;
 import io.nonet.topology.internal.Components;
 import io.nonet.topology.internal.NodeFiles;
-import io.nonet.topology.pki.Authority;
+import io.nonet.topology.pki.internal.Authority;
 import io.nonet.topology.pki.Identity;
 import java.net.URI;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package io.nonet.cluster;
 
+import io.nonet.topology.settings.internal.ConfigurationFiles;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.internal.Access;
@@ -23,12 +24,11 @@ import io.nonet.observe.Timeline;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
-import io.nonet.topology.TopologyParts;
 import io.nonet.topology.config.internal.MachineFile;
 import io.nonet.topology.config.internal.MachineFiles;
 import io.nonet.topology.internal.Addresses;
-import io.nonet.topology.internal.AgentProfiles;
-import io.nonet.topology.pki.SecretsIssuer;
+import io.nonet.topology.profiles.internal.AgentProfiles;
+import io.nonet.topology.pki.internal.SecretsIssuer;
 import io.nonet.topology.pki.internal.ClusterSecrets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -86,6 +86,7 @@ public record ClusterLauncher(
      */
     public Cluster launch(Topology topology, String run, Timeline timeline, LaunchFailure onFailure) {
         VersionCheck.requireUsable(topology);
+topology.configuration().forEach(ConfigurationFiles::requireUsable);
         removeLeftovers(line -> LOG.warn("{}", line));
         provisioner.validateOnce(topology).forEach(warning -> timeline.record(Observation.Step.warning(warning)));
         ClusterDirectory directory = ClusterDirectory.of(project().folder(), topology.name());
@@ -201,7 +202,7 @@ public record ClusterLauncher(
                 place.name(),
                 place.lacks().stream().map(Capability::words).toList(),
                 provisioner.region(topology.name()),
-                TopologyParts.of(topology).like().map(AgentProfiles::folder),
+                AgentProfiles.of(topology).map(AgentProfiles::folder),
                 new ClusterDifferences(directory).of(topology, place)));
     }
 

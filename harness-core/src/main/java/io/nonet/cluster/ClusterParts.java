@@ -92,7 +92,7 @@ public final class ClusterParts {
         return operations;
     }
 
-    AgentReports reports() {
+    public AgentReports reports() {
         return reports;
     }
 
@@ -138,7 +138,7 @@ public final class ClusterParts {
     }
 
     /** Records that an agent will run another version from its next start on. */
-    synchronized void recordUpgrade(NodeSpec node, Agent agent, String version) {
+    public synchronized void recordUpgrade(NodeSpec node, Agent agent, String version) {
         Topology upgraded = topology.withUpgraded(node, agent, version);
         directory.writeVersions(upgraded);
         topology = upgraded;

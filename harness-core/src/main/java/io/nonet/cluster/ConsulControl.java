@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Implements {@link AgentControl} for the Consul agents of a running cluster. */
-record ConsulControl(Cluster cluster) implements AgentControl {
+public record ConsulControl(Cluster cluster) implements AgentControl {
     private static final String KEY = "nonet/ready";
 
     @Override
@@ -102,7 +102,7 @@ record ConsulControl(Cluster cluster) implements AgentControl {
         });
     }
 
-    void createMissingTokens() {
+    public void createMissingTokens() {
         Parallel.forEach(missingTokens(), this::createToken);
     }
 

@@ -14,7 +14,7 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Port;
 import io.nonet.topology.config.internal.MachineFile;
 import io.nonet.topology.internal.NodeFiles;
-import io.nonet.topology.pki.SecretsIssuer;
+import io.nonet.topology.pki.internal.SecretsIssuer;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -4,7 +4,7 @@ import io.nonet.client.nomad.NomadAgent;
 import io.nonet.cluster.internal.Procedure;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
-import io.nonet.topology.VersionFacts;
+import io.nonet.topology.versions.internal.VersionFacts;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -18,7 +18,6 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
-import io.nonet.topology.TopologyParts;
 import io.nonet.topology.config.internal.MachineFile;
 import io.nonet.topology.internal.Addresses;
 import io.nonet.topology.internal.ClientDisk;
@@ -139,7 +138,7 @@ public final class NodeChanges {
         String prefix = like.name().replaceFirst("-\\d{1,6}$", "") + "-";
         return prefix
                 + Stream.concat(
-                                TopologyParts.of(topology).earlierNodes().stream()
+                                topology.earlierNodes().stream()
                                         .flatMap(List::stream),
                                 topology.nodes().stream())
                         .map(NodeSpec::name)

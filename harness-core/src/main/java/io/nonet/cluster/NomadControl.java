@@ -18,7 +18,7 @@ import io.nonet.topology.Agent;
 import io.nonet.topology.Driver;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
-import io.nonet.topology.VersionFacts;
+import io.nonet.topology.versions.internal.VersionFacts;
 import io.nonet.topology.internal.TokenNames;
 import java.net.URI;
 import java.time.Duration;

@@ -14,7 +14,7 @@ import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.SchedulerReset;
 import io.nonet.cluster.internal.Workarounds;
 import io.nonet.topology.Topology;
-import io.nonet.topology.VersionFacts;
+import io.nonet.topology.versions.internal.VersionFacts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -21,7 +21,7 @@ import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.config.internal.MachineFile;
 import io.nonet.topology.internal.NodeFiles;
-import io.nonet.topology.internal.VersionNumber;
+import io.nonet.topology.names.internal.VersionNumber;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

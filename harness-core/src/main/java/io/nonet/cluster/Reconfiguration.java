@@ -1,5 +1,6 @@
 package io.nonet.cluster;
 
+import io.nonet.topology.settings.internal.ConfigurationFiles;
 import io.nonet.client.ClientException;
 import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Machine;
@@ -81,7 +82,7 @@ public final class Reconfiguration {
      */
     public List<String> reload(List<NodeSpec> nodes) {
         List<String> keys = Stream.concat(Stream.of(file), nodes.stream().flatMap(node -> replaced(node).stream()))
-                .flatMap(one -> one.keysThatNeedRestart().stream())
+                .flatMap(one -> ConfigurationFiles.keysThatNeedRestart(one).stream())
                 .distinct()
                 .toList();
         apply(nodes, false);
@@ -191,7 +192,7 @@ public final class Reconfiguration {
                 .exec("cd " + folder + " && cat " + sameName())
                 .stdout();
         try {
-            return Optional.of(ConfigurationFile.of(file.agent(), file.name(), text));
+            return Optional.of(ConfigurationFiles.of(file.agent(), file.name(), text));
         } catch (TopologyException e) {
             // There is none, or somebody has edited it on the node.
             return Optional.empty();

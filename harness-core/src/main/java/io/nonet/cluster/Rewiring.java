@@ -22,7 +22,7 @@ import io.nonet.topology.internal.Components;
 import io.nonet.topology.internal.LinkTable;
 import io.nonet.topology.internal.Links;
 import io.nonet.topology.internal.ListenedLink;
-import io.nonet.topology.pki.Authority;
+import io.nonet.topology.pki.internal.Authority;
 import io.nonet.topology.pki.Identity;
 import io.nonet.topology.pki.internal.ClusterSecrets;
 import java.net.URLEncoder;

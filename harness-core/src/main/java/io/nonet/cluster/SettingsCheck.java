@@ -1,13 +1,13 @@
 package io.nonet.cluster;
 
+import io.nonet.topology.profiles.internal.AgentProfiles;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.internal.GoDuration;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.observe.Observation.Step;
 import io.nonet.topology.NodeSpec;
-import io.nonet.topology.Release;
+import io.nonet.topology.versions.internal.Release;
 import io.nonet.topology.Topology;
-import io.nonet.topology.TopologyParts;
 import io.nonet.topology.internal.EffectiveSettings;
 import io.nonet.topology.internal.ReportedSettings;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ final class SettingsCheck {
     /** @throws MachineException if one does not. On a version that was never tested it only warns, since its report may mean something else */
     static void run(Cluster cluster) {
         Topology topology = cluster.topology();
-        if (TopologyParts.of(topology).like().isEmpty()) {
+        if (topology.like().isEmpty()) {
             return;
         }
         for (AgentSystem system : AgentSystem.all(cluster)) {
@@ -49,7 +49,7 @@ final class SettingsCheck {
                     return;
                 }
                 String words = system.agent().title() + " does not run as Nonet has read "
-                        + TopologyParts.of(topology).like().get().folder() + ": "
+                        + AgentProfiles.of(topology).get().folder() + ": "
                         + String.join("; ", found.differences())
                         + ". This is an error of Nonet's.";
                 if (Release.untested(topology).isEmpty()) {

@@ -3,10 +3,10 @@ package io.nonet.cluster;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.nonet.cluster.internal.Sha256;
-import io.nonet.observe.internal.FileErrors;
+import io.nonet.support.internal.FileErrors;
 import io.nonet.topology.Agent;
 import io.nonet.topology.TopologyException;
-import io.nonet.topology.internal.VersionNumber;
+import io.nonet.topology.names.internal.VersionNumber;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;

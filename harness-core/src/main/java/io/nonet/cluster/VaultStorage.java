@@ -4,7 +4,7 @@ import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.NodeCopy;
 import io.nonet.cluster.internal.Procedure;
 import io.nonet.cluster.internal.Waiting;
-import io.nonet.observe.internal.FileErrors;
+import io.nonet.support.internal.FileErrors;
 import io.nonet.observe.internal.OutputFile;
 import io.nonet.observe.internal.OutputFile.ForeignFileException;
 import io.nonet.observe.internal.OwnerOnly;

@@ -14,7 +14,7 @@ import io.nonet.cluster.internal.IgnoredFolder;
 import io.nonet.cluster.internal.SchedulerReset;
 import io.nonet.cluster.internal.ShellWord;
 import io.nonet.cluster.internal.Waiting;
-import io.nonet.topology.VersionFacts;
+import io.nonet.topology.versions.internal.VersionFacts;
 import io.nonet.topology.internal.VaultServer;
 import java.io.IOException;
 import java.nio.file.Path;

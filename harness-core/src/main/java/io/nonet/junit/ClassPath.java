@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.topology.Topology;
-import io.nonet.topology.pki.SecretsIssuer;
+import io.nonet.topology.pki.internal.SecretsIssuer;
 import java.net.URL;
 import java.time.Clock;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package io.nonet.observe;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import io.nonet.observe.internal.FileErrors;
+import io.nonet.support.internal.FileErrors;
 import io.nonet.observe.internal.OwnerOnly;
 import io.nonet.observe.internal.RunFileException;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.nonet.cluster;
 
+import io.nonet.topology.profiles.internal.FolderReader;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.nonet.cluster.internal.AgentFolder;
 import io.nonet.cluster.internal.TopologyText;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Subnet;
@@ -35,7 +35,7 @@ class AgentFolderTest {
         Files.write(folder.resolve("agent.key"), new byte[] {0, -1});
         Files.createSymbolicLink(folder.resolve("again"), folder);
 
-        Topology read = AgentFolder.read(folder, "ours", List.of());
+        Topology read = FolderReader.installed().read(folder, "ours", List.of());
         Topology running = TopologyText.read(
                         "nonet", TopologyText.write(read, Addresses.assign(read, Subnet.parse("10.1.0.0/24"))))
                 .orElseThrow();
@@ -52,12 +52,12 @@ class AgentFolderTest {
         for (String name : List.of("telemetry.hcl", "prod.tfvars")) {
             Path file = Files.writeString(folder.resolve(name), "# Köln\n", charset);
 
-            assertThatThrownBy(() -> AgentFolder.read(folder, "ours", List.of()))
+            assertThatThrownBy(() -> FolderReader.installed().read(folder, "ours", List.of()))
                     .isInstanceOf(TopologyException.class)
                     .hasMessageContainingAll("ours/" + name, cause, "as UTF-8");
             Files.move(file, Files.createDirectories(folder.resolve("tests")).resolve(name));
         }
-        assertThat(AgentFolder.read(folder, "ours", List.of()).nomadServers()).hasSize(1);
+        assertThat(FolderReader.installed().read(folder, "ours", List.of()).nomadServers()).hasSize(1);
     }
 
     @Test
@@ -65,10 +65,10 @@ class AgentFolderTest {
         Files.writeString(folder.resolve("nomad.hcl.j2"), AGENT);
         Files.writeString(folder.resolve("package.json"), "\uFEFF{\"scripts\": {}}");
         Files.writeString(folder.resolve("values.yml"), "\uFEFFa: b\r\n");
-        assertThat(AgentFolder.read(folder, "ours", List.of()).nomadServers()).hasSize(1);
+        assertThat(FolderReader.installed().read(folder, "ours", List.of()).nomadServers()).hasSize(1);
 
         Files.writeString(folder.resolve("nomad.hcl"), "\uFEFF" + AGENT);
-        assertThatThrownBy(() -> AgentFolder.read(folder, "ours", List.of()))
+        assertThatThrownBy(() -> FolderReader.installed().read(folder, "ours", List.of()))
                 .hasMessageContaining("nomad.hcl: it begins with a byte order mark, which Nomad refuses");
     }
 
@@ -77,7 +77,7 @@ class AgentFolderTest {
         Files.writeString(folder.resolve("nomad.hcl"), AGENT);
         Files.createSymbolicLink(folder.resolve("more.hcl"), folder.resolve("absent"));
 
-        assertThatThrownBy(() -> AgentFolder.read(folder, "ours", List.of()))
+        assertThatThrownBy(() -> FolderReader.installed().read(folder, "ours", List.of()))
                 .isInstanceOf(TopologyException.class)
                 .hasMessageContaining("ours/more.hcl");
     }

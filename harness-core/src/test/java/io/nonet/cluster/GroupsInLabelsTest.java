@@ -10,7 +10,7 @@ import io.nonet.topology.NodeGroup;
 import io.nonet.topology.Role;
 import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
-import io.nonet.topology.TopologyBuilder;
+import io.nonet.topology.Topology;
 import io.nonet.topology.internal.Addresses;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -20,7 +20,7 @@ class GroupsInLabelsTest {
 
     @Test
     void aClusterIsFoundAgainWithAllItsSettings() {
-        TopologyBuilder builder = Topology.builder()
+        Topology.Builder builder = Topology.builder()
                 .subnet(SUBNET)
                 .layout(Layout.THREE)
                 .acl(true)

@@ -8,7 +8,7 @@ import io.nonet.cluster.internal.FileArchive;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
-import io.nonet.topology.internal.VersionNumber;
+import io.nonet.topology.names.internal.VersionNumber;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;

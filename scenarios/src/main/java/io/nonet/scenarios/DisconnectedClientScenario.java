@@ -18,7 +18,7 @@ import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.internal.MachineProcess;
 import io.nonet.topology.NodeSpec;
-import io.nonet.topology.VersionFacts;
+import io.nonet.topology.versions.internal.VersionFacts;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;

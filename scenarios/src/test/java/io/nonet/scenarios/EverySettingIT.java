@@ -1,5 +1,6 @@
 package io.nonet.scenarios;
 
+import io.nonet.agentfiles.internal.AgentFilesReader;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,12 +12,11 @@ import io.nonet.cluster.internal.Machine;
 import io.nonet.junit.NonetExtension;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
-import io.nonet.topology.Topology;
-import io.nonet.topology.internal.AgentSettings;
-import io.nonet.topology.internal.ConfigurationReader;
+import io.nonet.topology.settings.internal.AgentSettings;
+import io.nonet.topology.settings.internal.ConfigurationReader;
 import io.nonet.topology.internal.EffectiveSettings;
 import io.nonet.topology.internal.ReportedSettings;
-import io.nonet.topology.internal.SettingTable;
+import io.nonet.topology.settings.internal.SettingTable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -59,8 +59,7 @@ class EverySettingIT {
 
     @RegisterExtension
     static final NonetExtension NONET = NonetExtension.builder()
-            .topology(Topology.builder()
-                    .like(
+            .topology(AgentFilesReader.ofTexts(
                             "all",
                             withConsuls(Map.of(
                                     "node/consul.d/a.hcl",
@@ -80,7 +79,7 @@ class EverySettingIT {
                                     """,
                                     "node/nomad.d/b.hcl", all(Agent.NOMAD),
                                     "node/nomad.d/c.hcl",
-                                            "leave_on_interrupt = false\nserver { search { limit_query = 5 } }")))
+                                            "leave_on_interrupt = false\nserver { search { limit_query = 5 } }")), List.of()).toBuilder()
                     .offline(true)
                     .build())
             .build();

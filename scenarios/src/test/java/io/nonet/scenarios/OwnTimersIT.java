@@ -1,5 +1,7 @@
 package io.nonet.scenarios;
 
+import io.nonet.agentfiles.internal.AgentFilesReader;
+import java.util.List;
 import static io.nonet.scenarios.workload.Polling.READY_AGAIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -17,7 +19,6 @@ import io.nonet.observe.internal.NoteType;
 import io.nonet.observe.internal.Notes;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.topology.NodeSpec;
-import io.nonet.topology.Topology;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -53,8 +54,7 @@ class OwnTimersIT {
 
     @RegisterExtension
     static final NonetExtension NONET = NonetExtension.builder()
-            .topology(Topology.builder()
-                    .like("own", Map.of("node/consul.d/consul.hcl", CONSUL, "node/nomad.d/nomad.hcl", NOMAD))
+            .topology(AgentFilesReader.ofTexts("own", Map.of("node/consul.d/consul.hcl", CONSUL, "node/nomad.d/nomad.hcl", NOMAD), List.of()).toBuilder()
                     .offline(true)
                     .build())
             .build();

@@ -1,5 +1,7 @@
 package io.nonet.scenarios;
 
+import io.nonet.agentfiles.internal.AgentFilesReader;
+import java.util.List;
 import static io.nonet.scenarios.workload.Polling.READY_AGAIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,7 +12,6 @@ import io.nonet.cluster.Readiness;
 import io.nonet.junit.NonetExtension;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
-import io.nonet.topology.Topology;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -29,8 +30,7 @@ class RestartedClientIT {
 
     @RegisterExtension
     static final NonetExtension NONET = NonetExtension.builder()
-            .topology(Topology.builder()
-                    .like("own", Map.of("node/nomad.d/nomad.hcl", NOMAD))
+            .topology(AgentFilesReader.ofTexts("own", Map.of("node/nomad.d/nomad.hcl", NOMAD), List.of()).toBuilder()
                     .version(Agent.NOMAD, "1.4.3")
                     .offline(true)
                     .build())

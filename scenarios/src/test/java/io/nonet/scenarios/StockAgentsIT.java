@@ -1,5 +1,6 @@
 package io.nonet.scenarios;
 
+import io.nonet.agentfiles.internal.AgentFilesReader;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -18,8 +19,7 @@ import io.nonet.observe.Verdict;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
-import io.nonet.topology.TopologyBuilder;
-import io.nonet.topology.TopologyParts;
+import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;
 import io.nonet.topology.config.internal.MachineFile;
 import java.io.IOException;
@@ -144,7 +144,7 @@ class StockAgentsIT {
             String name = kind.name().toLowerCase(Locale.ROOT).replace('_', '-') + ".hcl";
             files.put(name, "data_dir = \"/srv/agent\"\nbind_addr = \"192.0.2.7\"\n" + kind.role + kind.behaviour);
         }
-        assertThat(compare(Topology.builder().like("agents", files)))
+        assertThat(compare(AgentFilesReader.ofTexts("agents", files, List.of()).toBuilder()))
                 .contains(KnownDifference.ENCRYPTION, KnownDifference.IMAGE_GC)
                 .noneMatch(row -> row.when == KnownDifference.When.BY_DEFAULT);
     }
@@ -158,7 +158,7 @@ class StockAgentsIT {
     }
 
     /** Requires that the run lists each difference. Returns those that were seen. */
-    private List<KnownDifference> compare(TopologyBuilder builder) throws IOException {
+    private List<KnownDifference> compare(Topology.Builder builder) throws IOException {
         Topology topology = builder.nomadClients(1).offline(true).build();
         try (ClusterRun run = ClusterRun.begin(folder, topology, Optional.empty(), "stock", "stock agents", 0, "")) {
             Cluster cluster = run.borrow();
@@ -195,7 +195,7 @@ class StockAgentsIT {
         Map<String, String> stock = reference(
                 kind.agent,
                 topology.versions(),
-                kind.role + (TopologyParts.of(topology).like().isPresent() ? kind.behaviour : ""));
+                kind.role + (topology.like().isPresent() ? kind.behaviour : ""));
         Set<String> fields = new TreeSet<>(own.keySet());
         fields.addAll(stock.keySet());
         return fields.stream()

@@ -1,8 +1,7 @@
 package io.nonet.topology;
 
-import io.nonet.topology.internal.LinuxCapabilities;
-import io.nonet.topology.internal.NearestWord;
-import io.nonet.topology.internal.TopologyRules;
+import io.nonet.topology.names.internal.LinuxCapabilities;
+import io.nonet.support.internal.NearestWord;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
@@ -59,7 +58,7 @@ public record ClientSettings(
 
     /** @throws TopologyException if Nomad would refuse a value, or a name is there twice */
     public ClientSettings {
-        datacenter.ifPresent(name -> TopologyRules.requireName("datacenter", name));
+        datacenter.ifPresent(name -> ValueRules.requireName("datacenter", name));
         nodeClass.ifPresent(name -> requireText("class", name));
         pool.ifPresent(ClientSettings::requirePool);
         meta.forEach(ClientSettings::requireMeta);
@@ -70,10 +69,10 @@ public record ClientSettings(
         requireFewAndDistinct(
                 "host-volumes", hostVolumes.stream().map(HostVolume::name).toList());
         hostNetworks = List.copyOf(hostNetworks);
-        hostNetworks.forEach(name -> TopologyRules.requireName("host-networks", name));
+        hostNetworks.forEach(name -> ValueRules.requireName("host-networks", name));
         requireFewAndDistinct("host-networks", hostNetworks);
-        cpu.ifPresent(megahertz -> TopologyRules.requireRange("cpu", megahertz, 100, 10_000_000));
-        memory.ifPresent(megabytes -> TopologyRules.requireRange("memory", megabytes, 100, 10_000_000));
+        cpu.ifPresent(megahertz -> ValueRules.requireRange("cpu", megahertz, 100, 10_000_000));
+        memory.ifPresent(megabytes -> ValueRules.requireRange("memory", megabytes, 100, 10_000_000));
         capabilities =
                 capabilities.stream().map(ClientSettings::capability).distinct().toList();
     }

@@ -1,6 +1,5 @@
 package io.nonet.topology;
 
-import io.nonet.topology.internal.TopologyRules;
 
 /**
  * A host volume of a Nomad client. Each client has a folder of its own, unless it is below {@link #SHARED}; no path of the user's computer is mounted.
@@ -14,7 +13,7 @@ public record HostVolume(String name, String path, boolean readOnly) {
     /** @throws TopologyException if the name is none, or the path is not absolute */
     public HostVolume {
         // With per_alloc, a job asks for data[0], data[1] and so on.
-        TopologyRules.requireName("host-volumes", name.replaceFirst("\\[\\d+]$", ""));
+        ValueRules.requireName("host-volumes", name.replaceFirst("\\[\\d+]$", ""));
         if (!path.matches("/\\P{Cc}{0,1000}")) {
             throw new TopologyException("host-volumes", "an absolute path", path)
                     .saying("the volume " + name + (path.isEmpty() ? " has no path" : " has no absolute path")

@@ -1,6 +1,5 @@
 package io.nonet.topology;
 
-import io.nonet.topology.internal.TopologyRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +11,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Describes nodes that are alike, for {@link TopologyBuilder#group}. They are named {@code name-0}, {@code name-1} and so on.
+ * Describes nodes that are alike, for {@link Topology.Builder#group}. They are named {@code name-0}, {@code name-1} and so on.
  *
  * <p>Example: {@code NodeGroup.named("edge").count(2).runs(Role.NOMAD_CLIENT).datacenter("east").meta("rack", "a")}.
  *
@@ -42,21 +41,21 @@ public final class NodeGroup {
 
     /** A group of one node. The name is a DNS label of at most 40 characters. */
     public static NodeGroup named(String name) {
-        TopologyRules.requireLabel("groups", name, TopologyRules.LONGEST_NAME);
+        ValueRules.requireLabel("groups", name, ValueRules.LONGEST_NAME);
         return new NodeGroup(name);
     }
 
     /** The number of nodes: 1 to 50. */
     public NodeGroup count(int value) {
-        TopologyRules.requireRange("count", value, 1, TopologyRules.MOST_CLIENTS);
+        ValueRules.requireRange("count", value, 1, ValueRules.MOST_CLIENTS);
         count = OptionalInt.of(value);
         return this;
     }
 
     /** The names of the nodes, in place of numbered ones: 1 to 50 DNS labels. They also set the number of nodes. */
     public NodeGroup names(List<String> values) {
-        TopologyRules.requireRange("names", values.size(), 1, TopologyRules.MOST_CLIENTS);
-        values.forEach(value -> TopologyRules.requireLabel("names", value, TopologyRules.LONGEST_LABEL));
+        ValueRules.requireRange("names", values.size(), 1, ValueRules.MOST_CLIENTS);
+        values.forEach(value -> ValueRules.requireLabel("names", value, ValueRules.LONGEST_LABEL));
         names = List.copyOf(values);
         return this;
     }
@@ -98,7 +97,7 @@ public final class NodeGroup {
     /** At least one; they replace the topology's. */
     public NodeGroup drivers(Driver... values) {
         drivers = Set.copyOf(List.of(values));
-        TopologyRules.requireDrivers(drivers);
+        ValueRules.requireDrivers(drivers);
         return checked();
     }
 

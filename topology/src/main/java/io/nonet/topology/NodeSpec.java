@@ -2,9 +2,8 @@ package io.nonet.topology;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nonet.topology.internal.ComponentNames;
-import io.nonet.topology.internal.NearestWord;
-import io.nonet.topology.internal.TopologyRules;
+import io.nonet.topology.names.internal.ComponentNames;
+import io.nonet.support.internal.NearestWord;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
@@ -17,11 +16,14 @@ import java.util.stream.Stream;
  * @param client what it offers tasks; {@link ClientSettings#DEFAULT} unless it is a Nomad client
  */
 public record NodeSpec(String name, List<String> runs, ClientSettings client) {
+    /** All names that {@code runs} accepts, in the order in which a node lists them. */
+    public static final List<String> COMPONENTS = List.of(Role.CONSUL_SERVER.label(), ComponentNames.CONSUL_CLIENT, Role.NOMAD_SERVER.label(), Role.NOMAD_CLIENT.label());
+
     /** @throws TopologyException if the name is not a DNS label, or a node cannot run this */
     public NodeSpec {
-        TopologyRules.requireLabel("node name", requireNonNull(name, "name"), TopologyRules.LONGEST_LABEL);
+        ValueRules.requireLabel("node name", requireNonNull(name, "name"), ValueRules.LONGEST_LABEL);
         requireRunnable(runs);
-        runs = ComponentNames.ALL.stream().filter(runs::contains).toList();
+        runs = COMPONENTS.stream().filter(runs::contains).toList();
         if (!client.equals(ClientSettings.DEFAULT) && !runs.contains(Role.NOMAD_CLIENT.label())) {
             throw new TopologyException("runs", "nomad-client", String.join(", ", runs))
                     .saying("these nodes have settings for tasks, but only a Nomad client runs tasks."
@@ -44,12 +46,12 @@ public record NodeSpec(String name, List<String> runs, ClientSettings client) {
 
     static void requireRunnable(List<String> runs) {
         for (String component : runs) {
-            if (!ComponentNames.ALL.contains(component)) {
-                String meant = NearestWord.to(component, ComponentNames.ALL)
+            if (!COMPONENTS.contains(component)) {
+                String meant = NearestWord.to(component, COMPONENTS)
                         .map(word -> "; did you mean " + word + "?")
                         .orElse("");
                 throw new TopologyException(
-                        "runs", "one of " + String.join(", ", ComponentNames.ALL), component + meant);
+                        "runs", "one of " + String.join(", ", COMPONENTS), component + meant);
             }
         }
         if (Stream.of(Role.values()).noneMatch(role -> runs.contains(role.label()))) {

@@ -10,6 +10,9 @@ import java.util.regex.Pattern;
  * @param prefixLength from 16 (65534 hosts) to 26 (62 hosts)
  */
 public record Subnet(int network, int prefixLength) {
+    /** The host number of the first node. Lower ones are kept free for the gateway and for helper containers. */
+    public static final int FIRST_HOST = 11;
+
     private static final int WIDEST = 16;
     private static final int NARROWEST = 26;
     private static final String BYTE = "(?:25[0-5]|2[0-4][0-9]|1[0-9]{2}|[1-9]?[0-9])";
@@ -111,5 +114,17 @@ public record Subnet(int network, int prefixLength) {
     /** Whether RFC 1918 gives the address to private use. */
     private static boolean isPrivate(int address) {
         return address >>> 24 == 10 || address >>> 20 == (172 << 4 | 1) || address >>> 16 == (192 << 8 | 168);
+    }
+
+    /**
+     * Checks that this network has an address for each node.
+     *
+     * @throws TopologyException if it is too small
+     */
+    public void requireRoomFor(int nodes) {
+        int room = lastHost() - FIRST_HOST + 1;
+        if (nodes > room) {
+            throw new TopologyException("subnet", "room for " + nodes + " nodes (the first " + (FIRST_HOST - 1) + " addresses are kept free)", this + " with room for " + room);
+        }
     }
 }

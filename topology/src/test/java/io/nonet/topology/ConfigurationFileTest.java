@@ -1,5 +1,6 @@
 package io.nonet.topology;
 
+import io.nonet.topology.settings.internal.ConfigurationFiles;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,31 +14,31 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ConfigurationFileTest {
     @Test
     void appliesToAllNodesThatRunTheAgent() {
-        assertThat(ConfigurationFile.of(Agent.CONSUL, "x.hcl", "log_level = \"WARN\"")
+        assertThat(ConfigurationFiles.of(Agent.CONSUL, "x.hcl", "log_level = \"WARN\"")
                         .roles())
                 .containsExactly(Role.values());
-        assertThat(ConfigurationFile.of(Agent.NOMAD, "x.hcl", "log_level = \"WARN\"")
+        assertThat(ConfigurationFiles.of(Agent.NOMAD, "x.hcl", "log_level = \"WARN\"")
                         .roles())
                 .containsExactly(Role.NOMAD_SERVER, Role.NOMAD_CLIENT);
     }
 
     @Test
     void appliesToTheGivenRole() {
-        var file = ConfigurationFile.read(Agent.NOMAD, "nomad-client=a/b.json", path -> "{\"client\": {}}");
+        var file = ConfigurationFiles.read(Agent.NOMAD, "nomad-client=a/b.json", path -> "{\"client\": {}}");
 
         assertThat(file.roles()).containsExactly(Role.NOMAD_CLIENT);
         assertThat(file.name()).isEqualTo("a/b.json");
-        assertThat(ConfigurationFile.read(Agent.NOMAD, "./a=b.hcl", path -> "client {}")
+        assertThat(ConfigurationFiles.read(Agent.NOMAD, "./a=b.hcl", path -> "client {}")
                         .name())
                 .isEqualTo("./a=b.hcl");
     }
 
     @Test
     void refusesUnknownRolesAndThoseWithoutTheAgent() {
-        assertThatThrownBy(() -> ConfigurationFile.read(Agent.NOMAD, "client=x.hcl", path -> "client {}"))
+        assertThatThrownBy(() -> ConfigurationFiles.read(Agent.NOMAD, "client=x.hcl", path -> "client {}"))
                 .isInstanceOf(TopologyException.class)
                 .hasMessage("the role in client=x.hcl: expected one of nomad-server, nomad-client, found client");
-        assertThatThrownBy(() -> ConfigurationFile.read(Agent.NOMAD, "consul-server=x.hcl", path -> "client {}"))
+        assertThatThrownBy(() -> ConfigurationFiles.read(Agent.NOMAD, "consul-server=x.hcl", path -> "client {}"))
                 .hasMessage("x.hcl: expected a role that runs nomad, found consul-server");
     }
 
@@ -60,7 +61,7 @@ class ConfigurationFileTest {
                 "NOMAD  | {\"server\": [{\"enabled\": true}]}         | 1 | server.enabled"
             })
     void refusesReservedKeysWithTheirLine(Agent agent, String escaped, int line, String key) {
-        assertThatThrownBy(() -> ConfigurationFile.of(agent, "x.hcl", unescaped(escaped)))
+        assertThatThrownBy(() -> ConfigurationFiles.of(agent, "x.hcl", unescaped(escaped)))
                 .isInstanceOf(TopologyException.class)
                 .hasMessageContaining("x.hcl:" + line + ": " + key + " ");
     }
@@ -70,7 +71,7 @@ class ConfigurationFileTest {
         String text =
                 "data_dir = \"/x\"\nlog_level = \"WARN\"\nclient {\nenabled = true\nserver_join { retry_join = [\"SECRET\"] }\n}";
 
-        assertThatThrownBy(() -> ConfigurationFile.of(Agent.NOMAD, "x.hcl", text))
+        assertThatThrownBy(() -> ConfigurationFiles.of(Agent.NOMAD, "x.hcl", text))
                 .hasMessageContainingAll("x.hcl:1: data_dir", "x.hcl:4: client.enabled", "x.hcl:5: client.server_join")
                 .hasMessageNotContainingAny("log_level", "SECRET");
     }
@@ -84,7 +85,7 @@ class ConfigurationFileTest {
                 "NOMAD  | consul { client_auto_join = true } client { reserved { reserved_ports = \"22\" } }"
             })
     void acceptsBehaviour(Agent agent, String text) {
-        assertThat(ConfigurationFile.of(agent, "x.hcl", text).text()).isEqualTo(text);
+        assertThat(ConfigurationFiles.of(agent, "x.hcl", text).text()).isEqualTo(text);
     }
 
     @ParameterizedTest
@@ -99,14 +100,14 @@ class ConfigurationFileTest {
                 "telemetry { prefix_filter = [\"+x\", \"-y\"] }\r\nlimits { http_max_conns_per_client = 400 }\r\n"
             })
     void ignoresReservedKeysInCommentsStringsAndOtherBlocks(String text) {
-        assertThat(ConfigurationFile.of(Agent.CONSUL, "x.hcl", text).text()).isEqualTo(text);
+        assertThat(ConfigurationFiles.of(Agent.CONSUL, "x.hcl", text).text()).isEqualTo(text);
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {"a = \"", "a {", "}", "a =", "a", "[1]", "<html>", "a = ]", "\"\\x70orts\" = 1", "{]", "/*"})
     void refusesInvalidSyntax(String text) {
-        assertThatThrownBy(() -> ConfigurationFile.of(Agent.CONSUL, "x.hcl", text))
+        assertThatThrownBy(() -> ConfigurationFiles.of(Agent.CONSUL, "x.hcl", text))
                 .isInstanceOf(TopologyException.class)
                 .hasMessageStartingWith("x.hcl:1: expected ");
     }
@@ -114,24 +115,24 @@ class ConfigurationFileTest {
     @ParameterizedTest
     @ValueSource(strings = {"a = SECRET", "a = [1, SECRET]", "a = 8f3a-SECRET", "a = trueSECRET", "a \"SECRET\\\\\""})
     void refusesAValueWithoutQuotationMarksAndDoesNotShowIt(String text) {
-        assertThatThrownBy(() -> ConfigurationFile.of(Agent.CONSUL, "x.hcl", text))
+        assertThatThrownBy(() -> ConfigurationFiles.of(Agent.CONSUL, "x.hcl", text))
                 .hasMessageStartingWith("x.hcl:1: expected ")
                 .hasMessageNotContaining("SECRET");
     }
 
     @Test
     void refusesFilesThatAgentsIgnore() {
-        assertThatThrownBy(() -> ConfigurationFile.of(Agent.CONSUL, "x.yaml", "a: 1"))
+        assertThatThrownBy(() -> ConfigurationFiles.of(Agent.CONSUL, "x.yaml", "a: 1"))
                 .hasMessageContaining("ends with .hcl or .json");
-        assertThatThrownBy(() -> ConfigurationFile.of(Agent.CONSUL, "x.hcl", " \n"))
+        assertThatThrownBy(() -> ConfigurationFiles.of(Agent.CONSUL, "x.hcl", " \n"))
                 .hasMessage("x.hcl: expected at least one key, found an empty file");
-        assertThatThrownBy(() -> ConfigurationFile.of(Agent.CONSUL, "x.hcl", "a\0=\0"))
+        assertThatThrownBy(() -> ConfigurationFiles.of(Agent.CONSUL, "x.hcl", "a\0=\0"))
                 .hasMessageContaining("expected text in UTF-8");
     }
 
     @Test
     void toStringOmitsTheText() {
-        assertThat(ConfigurationFile.of(Agent.CONSUL, "x.hcl", "token = \"secret\""))
+        assertThat(ConfigurationFiles.of(Agent.CONSUL, "x.hcl", "token = \"secret\""))
                 .asString()
                 .contains("x.hcl")
                 .doesNotContain("secret");
@@ -156,10 +157,10 @@ class ConfigurationFileTest {
             random.ints(random.nextInt(8), 0, harmless.size()).forEach(n -> text.append(harmless.get(n)));
             String before = text.toString();
 
-            assertThat(ConfigurationFile.of(Agent.CONSUL, "x.hcl", before + "z = 1")
+            assertThat(ConfigurationFiles.of(Agent.CONSUL, "x.hcl", before + "z = 1")
                             .name())
                     .isEqualTo("x.hcl");
-            assertThatThrownBy(() -> ConfigurationFile.of(Agent.CONSUL, "x.hcl", before + "tls {}"))
+            assertThatThrownBy(() -> ConfigurationFiles.of(Agent.CONSUL, "x.hcl", before + "tls {}"))
                     .as(before)
                     .hasMessageContaining(": tls ");
         }

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class TopologyBuilderTest {
-    private final TopologyBuilder builder = Topology.builder();
+    private final Topology.Builder builder = Topology.builder();
 
     @ParameterizedTest
     @ValueSource(ints = {Integer.MIN_VALUE, -1, 0, 2, 4, 6, 7, Integer.MAX_VALUE})

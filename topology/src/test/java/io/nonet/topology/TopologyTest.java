@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.nonet.architecture.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -104,7 +103,7 @@ class TopologyTest {
 
     @Test
     void rejectsASubnetThatOverlapsTheDockerEngines() {
-        TopologyBuilder wide = Topology.builder().subnet(Subnet.parse("172.31.0.0/16"));
+        Topology.Builder wide = Topology.builder().subnet(Subnet.parse("172.31.0.0/16"));
 
         assertThatThrownBy(wide::build)
                 .isInstanceOf(TopologyException.class)
@@ -122,7 +121,7 @@ class TopologyTest {
     void engineNetworkIsThatOfTheImage() throws IOException {
         String service = Files.readString(Checkout.path("images/rootfs/etc/service/dockerd/run"));
 
-        assertThat(service).contains("--bip " + TopologyParts.ENGINE_BRIDGE.replace(".0/24", ".1/24"));
+        assertThat(service).contains("--bip " + TopologyRules.ENGINE_BRIDGE.replace(".0/24", ".1/24"));
     }
 
     @Test
@@ -218,7 +217,7 @@ class TopologyTest {
             List<NodeSpec> nodes,
             int raftMultiplier,
             Set<Driver> drivers) {
-        return new TopologyParts(
+        return new Topology(
                         name,
                         datacenter,
                         region,
@@ -239,7 +238,6 @@ class TopologyTest {
                         Versions.DEFAULT_VAULT,
                         false,
                         List.of(),
-                        Optional.empty())
-                .toTopology();
+                        Optional.empty());
     }
 }

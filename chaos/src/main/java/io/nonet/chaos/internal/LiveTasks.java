@@ -3,7 +3,7 @@ package io.nonet.chaos.internal;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.internal.Machine;
-import io.nonet.topology.internal.Resources;
+import io.nonet.support.internal.Resources;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.internal.Json;
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.observe.internal.FileErrors;
+import io.nonet.support.internal.FileErrors;
 import io.nonet.observe.internal.OwnerOnly;
 import java.io.IOException;
 import java.nio.channels.Channels;

@@ -17,7 +17,7 @@ import io.nonet.digitalocean.internal.DigitalOcean.NodeDroplet;
 import io.nonet.digitalocean.internal.ssh.OperatorKey;
 import io.nonet.digitalocean.internal.ssh.SshAccess;
 import io.nonet.digitalocean.internal.ssh.SshMachine.Power;
-import io.nonet.observe.internal.FileErrors;
+import io.nonet.support.internal.FileErrors;
 import io.nonet.observe.internal.OwnerOnly;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Subnet;

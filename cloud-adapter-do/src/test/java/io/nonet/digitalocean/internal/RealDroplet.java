@@ -18,7 +18,7 @@ import io.nonet.topology.Versions;
 import io.nonet.topology.config.internal.MachineFile;
 import io.nonet.topology.config.internal.MachineFiles;
 import io.nonet.topology.internal.Addresses;
-import io.nonet.topology.pki.SecretsIssuer;
+import io.nonet.topology.pki.internal.SecretsIssuer;
 import io.nonet.topology.pki.internal.ClusterSecrets;
 import java.io.IOException;
 import java.io.InputStream;

@@ -19,7 +19,7 @@ import io.nonet.topology.Agent;
 import io.nonet.topology.Layout;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
-import io.nonet.topology.internal.Resources;
+import io.nonet.support.internal.Resources;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

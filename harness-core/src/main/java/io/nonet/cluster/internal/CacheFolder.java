@@ -1,7 +1,7 @@
 package io.nonet.cluster.internal;
 
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.observe.internal.FileErrors;
+import io.nonet.support.internal.FileErrors;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

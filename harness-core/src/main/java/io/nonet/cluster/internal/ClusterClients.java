@@ -10,7 +10,7 @@ import io.nonet.cluster.Service;
 import io.nonet.observe.Observation;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
-import io.nonet.topology.internal.VerbatimFiles;
+import io.nonet.topology.internal.AgentSecurity;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -126,7 +126,7 @@ public final class ClusterClients {
     }
 
     /** From now on the agents have these files, or are getting them. */
-    public void follow(VerbatimFiles files) {
+    public void follow(AgentSecurity files) {
         credentials.follow(files);
         forgetClients();
     }

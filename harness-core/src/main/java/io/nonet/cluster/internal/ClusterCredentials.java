@@ -8,7 +8,7 @@ import io.nonet.cluster.ClusterParts;
 import io.nonet.topology.Agent;
 import io.nonet.topology.internal.Components;
 import io.nonet.topology.internal.TokenNames;
-import io.nonet.topology.internal.VerbatimFiles;
+import io.nonet.topology.internal.AgentSecurity;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +23,7 @@ public final class ClusterCredentials {
     private final Map<Agent, String> ownTokens = new ConcurrentHashMap<>();
     private @Nullable MutualTls tls;
     private @Nullable Map<String, String> tokens;
-    private volatile Optional<VerbatimFiles> written = Optional.empty();
+    private volatile Optional<AgentSecurity> written = Optional.empty();
 
     public ClusterCredentials(Cluster cluster, ClusterDirectory directory) {
         this.cluster = cluster;
@@ -78,7 +78,7 @@ public final class ClusterCredentials {
         tls().renew(access.operator(), access.caCertificatePem());
     }
 
-    void follow(VerbatimFiles files) {
+    void follow(AgentSecurity files) {
         written = Optional.of(files);
     }
 
@@ -98,6 +98,6 @@ public final class ClusterCredentials {
 
     /** The rules of the tokens that its agents have, by their names. */
     public Map<String, String> consulTokens() {
-        return written.map(VerbatimFiles::consulTokens).orElseGet(() -> Components.consulTokens(cluster.topology()));
+        return written.map(AgentSecurity::consulTokens).orElseGet(() -> Components.consulTokens(cluster.topology()));
     }
 }

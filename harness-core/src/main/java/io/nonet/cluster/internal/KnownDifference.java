@@ -9,8 +9,7 @@ import io.nonet.topology.Driver;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
-import io.nonet.topology.TopologyParts;
-import io.nonet.topology.internal.AgentSettings;
+import io.nonet.topology.settings.internal.AgentSettings;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BiPredicate;
@@ -285,8 +284,8 @@ public enum KnownDifference {
             Topology topology, String provider, BiPredicate<KnownDifference, NodeSpec> isEnded) {
         return Stream.of(values())
                 .filter(row -> switch (row.when) {
-                    case BY_DEFAULT -> TopologyParts.of(topology).like().isEmpty();
-                    case WITH_LIKE -> TopologyParts.of(topology).like().isPresent();
+                    case BY_DEFAULT -> topology.like().isEmpty();
+                    case WITH_LIKE -> topology.like().isPresent();
                     case ALWAYS -> true;
                     case ON_DOCKER -> provider.equals("docker");
                 })

@@ -7,7 +7,7 @@ import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.file.TopologyFile;
 import io.nonet.topology.file.TopologyFileException;
-import io.nonet.topology.internal.Utf8;
+import io.nonet.support.internal.Utf8;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

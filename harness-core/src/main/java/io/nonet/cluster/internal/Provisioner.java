@@ -100,7 +100,7 @@ public interface Provisioner {
     int destroy(String cluster);
 
     /**
-     * Has the agents' programs check the files of a topology that is {@linkplain io.nonet.topology.TopologyBuilder#like like yours}.
+     * Has the agents' programs check the files of a topology that is {@linkplain io.nonet.topology.Topology.Builder#like like yours}.
      *
      * @return a sentence for each value that only the default version may refuse; none if this provisioner has checked the same before, or cannot
      * @throws io.nonet.topology.TopologyException if an agent would not start with them

@@ -7,7 +7,7 @@ import io.nonet.observe.RunFolder;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.RunFile;
-import io.nonet.topology.Release;
+import io.nonet.topology.versions.internal.Release;
 import io.nonet.topology.Topology;
 import java.nio.file.Path;
 import java.time.Clock;

@@ -17,14 +17,13 @@ import io.nonet.topology.NodeVersion;
 import io.nonet.topology.Role;
 import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
-import io.nonet.topology.TopologyParts;
 import io.nonet.topology.Versions;
 import io.nonet.topology.internal.Addresses;
-import io.nonet.topology.internal.AgentProfiles;
-import io.nonet.topology.internal.AllowList;
-import io.nonet.topology.internal.ConsulAccess;
+import io.nonet.topology.profiles.internal.AgentProfiles;
+import io.nonet.topology.names.internal.AllowList;
+import io.nonet.topology.profiles.internal.ConsulAccess;
 import io.nonet.topology.internal.LeftOutSettings;
-import io.nonet.topology.internal.WithheldSettings;
+import io.nonet.topology.profiles.internal.WithheldSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,7 +48,7 @@ public final class TopologyText {
                 .put("raft-multiplier", topology.raftMultiplier());
         label.set("drivers", JSON.valueToTree(topology.drivers()));
         label.set("node-versions", JSON.valueToTree(topology.nodeVersions()));
-        TopologyParts.of(topology).named().stream()
+        topology.named().stream()
                 .sorted()
                 .forEach(agent -> label.withArray("named-versions").add(agent.name()));
         if (topology.acl()) {
@@ -71,7 +70,7 @@ public final class TopologyText {
         if (topology.clientDisks()) {
             label.put("client-disks", true);
         }
-        TopologyParts.of(topology).like().ifPresent(like -> write(like, label.putObject("like")));
+        AgentProfiles.of(topology).ifPresent(like -> write(like, label.putObject("like")));
         LeftOutSettings.unknown(topology)
                 .forEach(note -> label.withObjectProperty("like")
                         .withArrayProperty("unknown-keys")
@@ -81,7 +80,7 @@ public final class TopologyText {
                         .put("key", note.key()));
         ArrayNode nodes = label.putArray("nodes");
         topology.nodes().forEach(node -> write(node, nodes.addObject()));
-        for (List<NodeSpec> earlier : TopologyParts.of(topology).earlierNodes()) {
+        for (List<NodeSpec> earlier : topology.earlierNodes()) {
             ArrayNode then = label.withArray("earlier-nodes").addArray();
             earlier.forEach(node -> write(node, then.addObject()));
         }
@@ -192,7 +191,7 @@ public final class TopologyText {
         }
         try {
             ObjectNode label = JSON.readValue(text, ObjectNode.class);
-            return Optional.of(new TopologyParts(
+            return Optional.of(new Topology(
                             cluster,
                             label.path("datacenter").asText(),
                             label.path("region").asText(),
@@ -222,8 +221,7 @@ public final class TopologyText {
                                             .map(TopologyText::node)
                                             .toList())
                                     .toList(),
-                            Optional.ofNullable(label.get("like")).map(TopologyText::like))
-                    .toTopology());
+                            Optional.ofNullable(label.get("like")).map(TopologyText::like)));
         } catch (JsonProcessingException | RuntimeException e) {
             return Optional.empty();
         }

@@ -2,12 +2,12 @@ package io.nonet.cluster.internal;
 
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.topology.NodeSpec;
-import io.nonet.topology.Release;
+import io.nonet.topology.versions.internal.Release;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
-import io.nonet.topology.VersionFact;
-import io.nonet.topology.VersionFacts;
-import io.nonet.topology.internal.UpgradeRules;
+import io.nonet.topology.versions.internal.VersionFact;
+import io.nonet.topology.versions.internal.VersionFacts;
+import io.nonet.topology.versions.internal.UpgradeRules;
 import io.nonet.topology.internal.VaultAccess;
 import java.util.List;
 

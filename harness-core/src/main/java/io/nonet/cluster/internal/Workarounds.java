@@ -6,7 +6,7 @@ import io.nonet.client.nomad.NomadClient;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.internal.Repair;
 import io.nonet.topology.Topology;
-import io.nonet.topology.VersionFacts;
+import io.nonet.topology.versions.internal.VersionFacts;
 import java.util.List;
 
 /**

@@ -1,5 +1,6 @@
 package io.nonet.docker.internal;
 
+import io.nonet.topology.profiles.internal.AgentProfiles;
 import static java.util.Objects.requireNonNullElse;
 
 import io.nonet.cluster.EnvironmentUnusableException;
@@ -25,7 +26,6 @@ import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
-import io.nonet.topology.TopologyParts;
 import io.nonet.topology.Versions;
 import io.nonet.topology.config.internal.MachineFile;
 import io.nonet.topology.internal.Addresses;
@@ -527,7 +527,7 @@ public final class DockerProvisioner implements Provisioner {
         for (Versions versions :
                 topology.nodes().stream().map(topology::versions).distinct().toList()) {
             Optional<List<Object>> files =
-                    TopologyParts.of(topology).like().map(like -> List.of(like.notes(), like.withheld(), versions));
+                    AgentProfiles.of(topology).map(like -> List.of(like.notes(), like.withheld(), versions));
             if (files.isPresent() && !validated.contains(files.get())) {
                 try (LoneMachine lone = loneMachine(versions)) {
                     warnings.addAll(AgentValidation.requireAccepted(lone.machine(), versions, topology));

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.nonet.client.internal.Json;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.Sha256;
-import io.nonet.observe.internal.FileErrors;
+import io.nonet.support.internal.FileErrors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

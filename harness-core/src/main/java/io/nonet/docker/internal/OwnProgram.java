@@ -7,7 +7,7 @@ import io.nonet.cluster.internal.CacheFolder;
 import io.nonet.cluster.internal.Sha256;
 import io.nonet.cluster.internal.UnfinishedFile;
 import io.nonet.image.internal.Program;
-import io.nonet.observe.internal.FileErrors;
+import io.nonet.support.internal.FileErrors;
 import io.nonet.topology.Versions;
 import java.io.IOException;
 import java.io.InputStream;

@@ -3,7 +3,7 @@ package io.nonet.docker.internal;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.MachineException;
-import io.nonet.topology.internal.Resources;
+import io.nonet.support.internal.Resources;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package io.nonet.junit.internal;
 
+import io.nonet.topology.profiles.internal.FolderReader;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Keep;
-import io.nonet.cluster.internal.AgentFolder;
 import io.nonet.cluster.internal.ResourcePath;
 import io.nonet.junit.Needs;
 import io.nonet.junit.NonetTest;
-import io.nonet.observe.internal.FileErrors;
+import io.nonet.support.internal.FileErrors;
 import io.nonet.topology.Agent;
 import io.nonet.topology.ConfigurationFile;
 import io.nonet.topology.Driver;
@@ -14,15 +14,14 @@ import io.nonet.topology.Layout;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
-import io.nonet.topology.TopologyBuilder;
+import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
-import io.nonet.topology.TopologyParts;
-import io.nonet.topology.VersionRange;
+import io.nonet.topology.versions.internal.VersionRange;
 import io.nonet.topology.Versions;
 import io.nonet.topology.file.TopologyFile;
-import io.nonet.topology.internal.AgentProfiles;
-import io.nonet.topology.internal.AllowList;
-import io.nonet.topology.internal.Utf8;
+import io.nonet.topology.profiles.internal.AgentProfiles;
+import io.nonet.topology.names.internal.AllowList;
+import io.nonet.support.internal.Utf8;
 import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -60,7 +59,7 @@ public record ClusterRequest(Topology topology, boolean fresh, boolean moreServe
      */
     public static ClusterRequest of(Class<?> test, NonetTest annotation) {
         Topology inFile = topology(test, annotation.config(), annotation.like());
-        TopologyBuilder builder = inFile.toBuilder()
+        Topology.Builder builder = inFile.toBuilder()
                 .consul(inFile.hasConsul() && !annotation.noConsul())
                 .nomad(inFile.hasNomad() && !annotation.noNomad())
                 .acl(inFile.acl() || annotation.acl())
@@ -138,9 +137,9 @@ public record ClusterRequest(Topology topology, boolean fresh, boolean moreServe
     private static Topology like(Class<?> test, String folder, List<String> values) {
         URL resource = test.getResource(folder);
         if (resource == null) {
-            return AgentFolder.read(Path.of(folder), folder, values);
+            return FolderReader.installed().read(Path.of(folder), folder, values);
         }
-        return ResourcePath.read(resource, path -> AgentFolder.read(path, folder, values));
+        return ResourcePath.read(resource, path -> FolderReader.installed().read(path, folder, values));
     }
 
     private static String text(Class<?> test, String config) {
@@ -239,13 +238,12 @@ public record ClusterRequest(Topology topology, boolean fresh, boolean moreServe
                 compare(differences, agent.label(), topology.versionsOf(agent), found.versionsOf(agent));
             }
         }
-        if (TopologyParts.of(topology).like().isPresent()
-                && !TopologyParts.of(topology)
-                        .like()
+        if (topology.like().isPresent()
+                && !AgentProfiles.of(topology)
                         .map(AgentProfiles::profiles)
-                        .equals(TopologyParts.of(found).like().map(AgentProfiles::profiles))) {
+                        .equals(AgentProfiles.of(found).map(AgentProfiles::profiles))) {
             differences.add("its agents do not have the settings of "
-                    + TopologyParts.of(topology).like().get().folder());
+                    + AgentProfiles.of(topology).get().folder());
         }
         if (!topology.configuration().equals(found.configuration())
                 && !topology.configuration().isEmpty()) {
@@ -304,6 +302,6 @@ public record ClusterRequest(Topology topology, boolean fresh, boolean moreServe
 
     /** Tests with equal keys share a cluster. This is the topology without its name, apart for tests that have named their Nomad. */
     public Topology sharingKey() {
-        return topology.withName(TopologyParts.of(topology).namesVersion(Agent.NOMAD) ? "named" : "any");
+        return topology.withName(topology.namesVersion(Agent.NOMAD) ? "named" : "any");
     }
 }

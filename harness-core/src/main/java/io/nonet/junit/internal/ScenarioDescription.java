@@ -9,7 +9,7 @@ import io.nonet.junit.NonetTest;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
-import io.nonet.topology.VersionRange;
+import io.nonet.topology.versions.internal.VersionRange;
 import io.nonet.topology.Versions;
 import java.lang.reflect.Method;
 import java.time.Duration;

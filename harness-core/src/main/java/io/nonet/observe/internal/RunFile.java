@@ -1,5 +1,6 @@
 package io.nonet.observe.internal;
 
+import io.nonet.support.internal.FileErrors;
 import io.nonet.observe.Observation.RunFinished;
 import io.nonet.observe.Observation.RunStarted;
 import io.nonet.observe.ObservationListener;

@@ -1,6 +1,6 @@
 package io.nonet.stream.internal;
 
-import io.nonet.topology.internal.Resources;
+import io.nonet.support.internal.Resources;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;

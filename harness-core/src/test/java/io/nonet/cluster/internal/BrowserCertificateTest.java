@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
 import io.nonet.topology.internal.Addresses;
-import io.nonet.topology.pki.SecretsIssuer;
+import io.nonet.topology.pki.internal.SecretsIssuer;
 import io.nonet.topology.pki.internal.ClusterSecrets;
 import java.io.ByteArrayInputStream;
 import java.security.KeyStore;

@@ -11,7 +11,7 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
 import io.nonet.topology.internal.Addresses;
-import io.nonet.topology.pki.SecretsIssuer;
+import io.nonet.topology.pki.internal.SecretsIssuer;
 import io.nonet.topology.pki.internal.ClusterSecrets;
 import java.nio.file.Path;
 import java.time.Clock;

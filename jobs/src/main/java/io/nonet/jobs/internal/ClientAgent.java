@@ -8,7 +8,6 @@ import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.ServiceControl;
 import io.nonet.topology.NodeSpec;
-import io.nonet.topology.TopologyParts;
 
 /** Tells what happens to a client's tasks when its Nomad agent is stopped, according to the settings that the agent reports. */
 public record ClientAgent(Cluster cluster, NodeSpec client) {
@@ -36,7 +35,7 @@ public record ClientAgent(Cluster cluster, NodeSpec client) {
     /** The service is stopped with SIGINT on a cluster like the user's, and elsewhere if the agent leaves on that. */
     private boolean leaves(JsonNode settings) {
         return settings.path("LeaveOnInt").asBoolean()
-                || (TopologyParts.of(cluster.topology()).like().isEmpty()
+                || (cluster.topology().like().isEmpty()
                         && settings.path("LeaveOnTerm").asBoolean());
     }
 

@@ -23,7 +23,6 @@ import io.nonet.observe.internal.NoteType;
 import io.nonet.scenarios.workload.internal.GivenValues;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
-import io.nonet.topology.TopologyParts;
 import io.nonet.topology.Versions;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,7 +81,7 @@ public record AdaptedJob(
         Substitutes ofAccess = Substitutes.ofGaps(NoteType.ACCESS_ADDED, new AddedAccess(job, topology).gaps());
         job = job.with(file.needs(), job.spec, ofVersion.and(ofAccess));
         UnaryOperator<AdaptedJob> keptInside = own -> EngineSubstitutes.of(own, topology);
-        return TopologyParts.of(topology).like().isEmpty()
+        return topology.like().isEmpty()
                 ? job.adapted(keptInside)
                 : NeutralSubstitutes.ofDrivers(
                         NeutralSubstitutes.ofVariables(job, topology).adapted(keptInside), topology);
@@ -431,7 +430,7 @@ public record AdaptedJob(
      * user's cluster. Stand-ins do not change it. The type of the elements is not part of the API.
      */
     public List<Obstacle> refusals(Topology topology) {
-        if (TopologyParts.of(topology).like().isEmpty() || !unset.isEmpty()) {
+        if (topology.like().isEmpty() || !unset.isEmpty()) {
             return List.of();
         }
         return new Refusals(
@@ -490,7 +489,7 @@ public record AdaptedJob(
         } catch (JobFileException e) {
             return Optional.empty();
         }
-        boolean isConfigured = TopologyParts.of(topology).like().isPresent()
+        boolean isConfigured = topology.like().isPresent()
                 || topology.configuration().stream().anyMatch(own -> own.agent() == Agent.NOMAD);
         return JobValidation.errors(machine, fitted, isConfigured);
     }

@@ -1,11 +1,12 @@
 package io.nonet.scenarios.workload;
 
-import static io.nonet.topology.internal.ConsulAccess.DEFAULT_TOKEN;
-import static io.nonet.topology.internal.ConsulAccess.DNS_TOKEN;
-import static io.nonet.topology.internal.ConsulAccess.NOMADS_TOKEN;
-import static io.nonet.topology.internal.ConsulAccess.SERVICE_IDENTITY;
-import static io.nonet.topology.internal.ConsulAccess.TASK_IDENTITY;
-import static io.nonet.topology.internal.ConsulAccess.TOKEN_FOR_TEMPLATES;
+import io.nonet.topology.profiles.internal.AgentProfiles;
+import static io.nonet.topology.profiles.internal.ConsulAccess.DEFAULT_TOKEN;
+import static io.nonet.topology.profiles.internal.ConsulAccess.DNS_TOKEN;
+import static io.nonet.topology.profiles.internal.ConsulAccess.NOMADS_TOKEN;
+import static io.nonet.topology.profiles.internal.ConsulAccess.SERVICE_IDENTITY;
+import static io.nonet.topology.profiles.internal.ConsulAccess.TASK_IDENTITY;
+import static io.nonet.topology.profiles.internal.ConsulAccess.TOKEN_FOR_TEMPLATES;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.jobs.internal.model.GroupBlock;
@@ -16,9 +17,8 @@ import io.nonet.jobs.internal.outline.HclOutline;
 import io.nonet.jobs.internal.placement.Placement;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
-import io.nonet.topology.TopologyParts;
-import io.nonet.topology.VersionFacts;
-import io.nonet.topology.internal.ConsulAccess;
+import io.nonet.topology.versions.internal.VersionFacts;
+import io.nonet.topology.profiles.internal.ConsulAccess;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -38,8 +38,8 @@ final class AddedAccess {
 
     AddedAccess(AdaptedJob job, Topology topology) {
         this.job = job;
-        this.lacking = ConsulAccess.lackingIn(topology);
-        this.nomad = TopologyParts.of(topology).namesVersion(Agent.NOMAD)
+        this.lacking = AgentProfiles.lackingAccess(topology);
+        this.nomad = topology.namesVersion(Agent.NOMAD)
                 ? Placement.scheduler(topology)
                 : VersionFacts.newestRead(Agent.NOMAD);
     }

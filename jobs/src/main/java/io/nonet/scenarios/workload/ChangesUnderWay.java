@@ -12,7 +12,7 @@ import io.nonet.cluster.internal.TimeoutRetry;
 import io.nonet.jobs.internal.health.ClientView;
 import io.nonet.jobs.internal.health.JobVersion;
 import io.nonet.jobs.internal.model.EventType;
-import io.nonet.topology.VersionFacts;
+import io.nonet.topology.versions.internal.VersionFacts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -18,7 +18,6 @@ import io.nonet.scenarios.workload.internal.DockerLogin;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Driver;
 import io.nonet.topology.NodeSpec;
-import io.nonet.topology.TopologyParts;
 import io.nonet.topology.config.internal.MachineFile;
 import io.nonet.topology.internal.NodeFiles;
 import java.time.Duration;
@@ -92,7 +91,7 @@ final class ClientRestart {
         machine.write(files);
         if (registry.isGiven() && cluster.topology().drivers(machine.node()).contains(Driver.DOCKER)) {
             if (registry.login().isPresent()) {
-                String plugins = TopologyParts.of(cluster.topology()).like().isPresent()
+                String plugins = cluster.topology().like().isPresent()
                         ? NodeFiles.behaviour(Agent.NOMAD)
                         : NodeFiles.NOMAD;
                 machine.run(

@@ -2,7 +2,7 @@ package io.nonet.scenarios.workload;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.nonet.topology.internal.Resources;
+import io.nonet.support.internal.Resources;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;

@@ -11,7 +11,7 @@ import io.nonet.jobs.internal.model.Strategy;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.placement.Placement;
 import io.nonet.topology.Topology;
-import io.nonet.topology.VersionFacts;
+import io.nonet.topology.versions.internal.VersionFacts;
 import io.nonet.topology.internal.Egress;
 import java.util.LinkedHashSet;
 import java.util.List;

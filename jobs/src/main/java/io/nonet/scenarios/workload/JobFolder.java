@@ -6,7 +6,7 @@ import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.internal.FileArchive;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.jobs.internal.outline.FileScope;
-import io.nonet.observe.internal.FileErrors;
+import io.nonet.support.internal.FileErrors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;

@@ -15,7 +15,6 @@ import io.nonet.observe.TimedObservation;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.internal.NoteType;
 import io.nonet.topology.Agent;
-import io.nonet.topology.TopologyParts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,7 +51,7 @@ record JobGaps(Cluster cluster, String text, PlannedJob job) {
         List<Finding> gaps = new ArrayList<>(job.substitutes().gaps());
         // That is a guess from the text, and a test cannot accept a finding.
         gaps.removeIf(gap -> gap.id().equals(NoteType.NOT_RENDERED.id()));
-        if (TopologyParts.of(cluster.topology()).namesVersion(Agent.NOMAD)) {
+        if (cluster.topology().namesVersion(Agent.NOMAD)) {
             return gaps;
         }
         for (GroupBlock group : job.model().groups()) {

@@ -13,7 +13,7 @@ import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.junit.Story;
-import io.nonet.observe.internal.FileErrors;
+import io.nonet.support.internal.FileErrors;
 import io.nonet.scenarios.workload.internal.GivenValues;
 import io.nonet.scenarios.workload.internal.ParserLimits;
 import io.nonet.topology.NodeSpec;

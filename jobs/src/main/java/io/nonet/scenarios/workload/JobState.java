@@ -10,7 +10,7 @@ import io.nonet.jobs.internal.health.JobVersion;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.placement.Placement;
 import io.nonet.topology.NodeSpec;
-import io.nonet.topology.VersionFacts;
+import io.nonet.topology.versions.internal.VersionFacts;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

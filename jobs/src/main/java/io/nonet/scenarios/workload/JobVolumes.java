@@ -9,7 +9,7 @@ import io.nonet.cluster.internal.Parallel;
 import io.nonet.jobs.internal.KeptData;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.Mounts;
-import io.nonet.observe.internal.FileErrors;
+import io.nonet.support.internal.FileErrors;
 import io.nonet.scenarios.workload.JobNeeds.Sharing;
 import io.nonet.topology.HostVolume;
 import io.nonet.topology.NodeSpec;

@@ -9,7 +9,7 @@ import io.nonet.cluster.internal.Parallel;
 import io.nonet.jobs.internal.model.ObstacleList;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.junit.Story;
-import io.nonet.observe.internal.FileErrors;
+import io.nonet.support.internal.FileErrors;
 import io.nonet.observe.internal.Notes;
 import io.nonet.scenarios.workload.internal.GivenValues;
 import io.nonet.topology.config.internal.MachineFile;

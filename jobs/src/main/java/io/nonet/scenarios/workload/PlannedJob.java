@@ -21,8 +21,7 @@ import io.nonet.observe.internal.Notes;
 import io.nonet.scenarios.workload.internal.GivenValues;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
-import io.nonet.topology.TopologyParts;
-import io.nonet.topology.VersionFacts;
+import io.nonet.topology.versions.internal.VersionFacts;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -174,7 +173,7 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
     /** Refuses a container in a namespace of its host, unless the clients allow that or the user's configuration may do so. */
     private static void requireOwnNamespaces(Topology topology, JobFile file, JobModel job) {
         if (!VersionFacts.GUARDS_HOST_NAMESPACES.holdsIn(topology)
-                || TopologyParts.of(topology).like().isPresent()
+                || topology.like().isPresent()
                 || topology.configuration().stream().anyMatch(own -> own.agent() == Agent.NOMAD)) {
             return;
         }

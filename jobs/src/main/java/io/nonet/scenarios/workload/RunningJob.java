@@ -19,7 +19,7 @@ import io.nonet.jobs.internal.health.JobVersion;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.ServiceBlock;
-import io.nonet.observe.internal.FileErrors;
+import io.nonet.support.internal.FileErrors;
 import io.nonet.scenarios.workload.internal.AgentsView;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.nonet.topology.internal.HclLexer;
-import io.nonet.topology.internal.HclLexer.Dialect;
+import io.nonet.topology.settings.internal.HclLexer;
+import io.nonet.topology.settings.internal.HclLexer.Dialect;
 import java.util.Set;
 import java.util.regex.Pattern;
 

@@ -3,8 +3,8 @@ package io.nonet.scenarios.workload;
 import static java.util.Map.entry;
 
 import io.nonet.jobs.internal.template.TemplateData;
-import io.nonet.topology.internal.HclLexer;
-import io.nonet.topology.internal.HclText;
+import io.nonet.topology.settings.internal.HclLexer;
+import io.nonet.topology.settings.internal.HclText;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -18,7 +18,7 @@ import io.nonet.jobs.internal.vault.Engines;
 import io.nonet.jobs.internal.vault.Engines.Secret;
 import io.nonet.jobs.internal.vault.TemplatedPolicy;
 import io.nonet.topology.Topology;
-import io.nonet.topology.VersionFacts;
+import io.nonet.topology.versions.internal.VersionFacts;
 import io.nonet.topology.internal.VaultAccess;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,9 +1,9 @@
 package io.nonet.scenarios.workload;
 
+import io.nonet.topology.profiles.internal.FolderReader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.nomad.JobSpec;
-import io.nonet.cluster.internal.AgentFolder;
 import io.nonet.cluster.internal.TopologyText;
 import io.nonet.jobs.internal.mistakes.LostBehaviour;
 import io.nonet.jobs.internal.model.JobModel;
@@ -138,6 +138,6 @@ class JobGapsTest {
         Files.writeString(
                 Files.createDirectory(folder.resolve("nomad.d")).resolve("nomad.hcl"),
                 "server { enabled = true }\nclient { enabled = true }\n" + nomad);
-        return AgentFolder.read(folder, "agents", List.of());
+        return FolderReader.installed().read(folder, "agents", List.of());
     }
 }

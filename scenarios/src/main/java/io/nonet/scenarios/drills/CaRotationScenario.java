@@ -22,7 +22,7 @@ import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.internal.NodeFiles;
-import io.nonet.topology.pki.Authority;
+import io.nonet.topology.pki.internal.Authority;
 import io.nonet.topology.pki.Identity;
 import io.nonet.topology.pki.internal.ClusterSecrets;
 import java.time.Instant;

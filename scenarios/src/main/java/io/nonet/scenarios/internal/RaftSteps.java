@@ -24,7 +24,7 @@ import io.nonet.scenarios.internal.WriteTraffic.Writer;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
-import io.nonet.topology.VersionFacts;
+import io.nonet.topology.versions.internal.VersionFacts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

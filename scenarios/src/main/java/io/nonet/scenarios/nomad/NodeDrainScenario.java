@@ -16,7 +16,7 @@ import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.ServiceTraffic;
 import io.nonet.scenarios.workload.WorkloadSteps;
 import io.nonet.topology.NodeSpec;
-import io.nonet.topology.VersionFacts;
+import io.nonet.topology.versions.internal.VersionFacts;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

@@ -14,7 +14,7 @@ import io.nonet.docker.internal.SideContainer;
 import io.nonet.observe.Observation.LogLine;
 import io.nonet.scenarios.publishing.LoadBalancer.LoadBalancerType;
 import io.nonet.topology.config.internal.MachineFile;
-import io.nonet.topology.internal.Resources;
+import io.nonet.support.internal.Resources;
 import java.io.IOException;
 import java.net.Proxy;
 import java.net.URI;

@@ -29,7 +29,7 @@ import io.nonet.topology.Agent;
 import io.nonet.topology.HostVolume;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.config.internal.MachineFile;
-import io.nonet.topology.internal.Resources;
+import io.nonet.support.internal.Resources;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

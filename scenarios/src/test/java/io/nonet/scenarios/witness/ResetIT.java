@@ -7,7 +7,7 @@ import io.nonet.topology.ConfigurationFile;
 import io.nonet.topology.NodeGroup;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
-import io.nonet.topology.TopologyBuilder;
+import io.nonet.topology.Topology;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Predicate;
@@ -36,7 +36,7 @@ class ResetIT {
         leaveEach(folder, consulAlone().acl(true).build(), litter -> !withoutAcls.contains(litter));
     }
 
-    private static TopologyBuilder consulAlone() {
+    private static Topology.Builder consulAlone() {
         return Topology.builder().nomad(false).connect(true);
     }
 

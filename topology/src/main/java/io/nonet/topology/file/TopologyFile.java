@@ -1,17 +1,17 @@
 package io.nonet.topology.file;
 
+import io.nonet.topology.settings.internal.ConfigurationFiles;
 import io.nonet.topology.Agent;
 import io.nonet.topology.ConfigurationFile;
 import io.nonet.topology.Layout;
 import io.nonet.topology.Role;
 import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
-import io.nonet.topology.TopologyBuilder;
+import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
-import io.nonet.topology.TopologyParts;
 import io.nonet.topology.file.internal.YamlReader;
 import io.nonet.topology.file.internal.YamlReader.Value;
-import io.nonet.topology.internal.StatedProfile;
+import io.nonet.topology.profiles.internal.StatedProfile;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,14 +30,14 @@ import java.util.function.UnaryOperator;
 public final class TopologyFile {
     private final YamlReader yaml;
     private final GroupsReader groups;
-    private final TopologyBuilder builder;
+    private final Topology.Builder builder;
     private Optional<String> like = Optional.empty();
     private final List<String> likeVars = new ArrayList<>();
     private final List<StatedProfile> profiles = new ArrayList<>();
     /** Applied after the layout, wherever that stands in the file. */
     private final List<Runnable> counts = new ArrayList<>();
 
-    private TopologyFile(String file, String text, TopologyBuilder builder) {
+    private TopologyFile(String file, String text, Topology.Builder builder) {
         this.builder = builder;
         yaml = new YamlReader(text, (line, column, broken) -> new TopologyFileException(file, line, column, broken));
         groups = new GroupsReader(yaml);
@@ -83,7 +83,7 @@ public final class TopologyFile {
      * Reads a topology that may be like the user's cluster. The file's other keys override what is derived. Other parameters and errors are those
      * of {@link #parse(String, String, UnaryOperator)}.
      *
-     * @param like gets the value of that key, if any, and returns the topology that {@link TopologyBuilder#like} has made, if any
+     * @param like gets the value of that key, if any, and returns the topology that {@link Topology.Builder#like} has made, if any
      */
     public static Topology parse(
             String fileName,
@@ -114,13 +114,13 @@ public final class TopologyFile {
                 .keys();
     }
 
-    /** The entries of a file's {@code like-vars}, for {@link TopologyBuilder#like(String, Map, List)}. Parameters and errors are those of {@link #keys}. */
+    /** The entries of a file's {@code like-vars}, for {@link Topology.Builder#like(String, Map, List)}. Parameters and errors are those of {@link #keys}. */
     public static List<String> likeVars(String fileName, String yaml, UnaryOperator<String> files) {
         return List.copyOf(new TopologyFile(fileName, yaml, Topology.builder()).read(files).likeVars);
     }
 
     /**
-     * The text of a file that describes a topology, with the name of each node. It states the behaviour from {@link TopologyBuilder#like}
+     * The text of a file that describes a topology, with the name of each node. It states the behaviour from {@link Topology.Builder#like}
      * itself, and refers to the {@link #configurationFiles}.
      */
     public static String write(Topology topology) {
@@ -138,7 +138,7 @@ public final class TopologyFile {
         for (Agent agent : Agent.values()) {
             Consumer<String> version = asked -> builder.version(agent, asked);
             versions.put(agent.label(), yaml.oneOrList(yaml.text(version), yaml.reference(version)));
-            Consumer<String> reader = named -> builder.configuration(ConfigurationFile.read(agent, named, files));
+            Consumer<String> reader = named -> builder.configuration(ConfigurationFiles.read(agent, named, files));
             configuration.put(agent.label(), yaml.oneOrList(yaml.reference(reader), yaml.reference(reader)));
         }
         versions.put("vault", yaml.text(builder::vaultVersion));
@@ -153,9 +153,9 @@ public final class TopologyFile {
         keys.put("subnet", yaml.text(cidr -> builder.subnet(Subnet.parse(cidr))));
         keys.put("raft-multiplier", yaml.number(builder::raftMultiplier));
         keys.put("versions", yaml.mapping(versions));
-        keys.put("consul-servers", count(TopologyBuilder::consulServers));
-        keys.put("nomad-servers", count(TopologyBuilder::nomadServers));
-        keys.put("nomad-clients", count(TopologyBuilder::nomadClients));
+        keys.put("consul-servers", count(Topology.Builder::consulServers));
+        keys.put("nomad-servers", count(Topology.Builder::nomadServers));
+        keys.put("nomad-clients", count(Topology.Builder::nomadClients));
         keys.put("node-names", yaml.mapping(prefixes));
         keys.put("drivers", yaml.drivers(builder::drivers));
         keys.put("configuration", yaml.mapping(configuration));
@@ -202,7 +202,7 @@ public final class TopologyFile {
             counts.forEach(Runnable::run);
             groups.all().forEach(builder::group);
             Topology stated = requireStatedAgents(builder.build());
-            if (profiles.isEmpty() || TopologyParts.of(stated).like().isPresent()) {
+            if (profiles.isEmpty() || stated.like().isPresent()) {
                 return stated;
             }
             Topology alike = StatedProfile.apply(fileName, profiles, stated);
@@ -215,7 +215,7 @@ public final class TopologyFile {
     }
 
     /** A number of nodes. It is checked at once, and set later. */
-    private Value count(ObjIntConsumer<TopologyBuilder> setter) {
+    private Value count(ObjIntConsumer<Topology.Builder> setter) {
         return yaml.number(count -> {
             setter.accept(Topology.builder(), count);
             counts.add(() -> setter.accept(builder, count));

@@ -9,9 +9,8 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.topology.NodeVersion;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
-import io.nonet.topology.TopologyParts;
-import io.nonet.topology.internal.ComponentNames;
-import io.nonet.topology.internal.StatedProfile;
+import io.nonet.topology.names.internal.ComponentNames;
+import io.nonet.topology.profiles.internal.StatedProfile;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -76,7 +75,7 @@ final class TopologyWriter {
         unless(usual.region(), "region", topology.region());
         topology.subnet().ifPresent(subnet -> line(0, "subnet", quoted(subnet.toString())));
         if (topology.raftMultiplier() != usual.raftMultiplier()
-                && TopologyParts.of(topology).like().isEmpty()) {
+                && topology.like().isEmpty()) {
             line(0, "raft-multiplier", topology.raftMultiplier());
         }
         if (!topology.drivers().equals(usual.drivers())) {
@@ -97,7 +96,7 @@ final class TopologyWriter {
         flag(0, "vault", topology.vault());
         flag(0, "client-disks", topology.clientDisks());
         List<Agent> named = Stream.of(Agent.values())
-                .filter(TopologyParts.of(topology)::namesVersion)
+                .filter(topology::namesVersion)
                 .toList();
         boolean namesVault = topology.vault() || !topology.vaultVersion().equals(usual.vaultVersion());
         if (!named.isEmpty() || namesVault) {

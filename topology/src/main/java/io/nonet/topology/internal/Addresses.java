@@ -42,10 +42,10 @@ public record Addresses(Subnet subnet, Map<String, String> byNode) {
      */
     public static Addresses assign(Topology topology, Subnet subnet) {
         List<NodeSpec> nodes = topology.nodes();
-        TopologyRules.requireRoom(subnet, nodes.size());
+        subnet.requireRoomFor( nodes.size());
         var byNode = new LinkedHashMap<String, String>();
         for (NodeSpec node : nodes) {
-            byNode.put(node.name(), subnet.address(TopologyRules.FIRST_HOST + byNode.size()));
+            byNode.put(node.name(), subnet.address(Subnet.FIRST_HOST + byNode.size()));
         }
         return new Addresses(subnet, byNode);
     }
@@ -70,7 +70,7 @@ public record Addresses(Subnet subnet, Map<String, String> byNode) {
      * @throws TopologyException if the subnet is full
      */
     public Addresses withNewAddress(NodeSpec node) {
-        List<String> all = IntStream.rangeClosed(TopologyRules.FIRST_HOST, subnet.lastHost())
+        List<String> all = IntStream.rangeClosed(Subnet.FIRST_HOST, subnet.lastHost())
                 .mapToObj(subnet::address)
                 .toList();
         int highest = byNode.values().stream().mapToInt(all::indexOf).max().orElse(-1);

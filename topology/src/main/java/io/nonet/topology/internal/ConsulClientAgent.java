@@ -1,5 +1,6 @@
 package io.nonet.topology.internal;
 
+import io.nonet.topology.names.internal.ComponentNames;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import java.util.List;

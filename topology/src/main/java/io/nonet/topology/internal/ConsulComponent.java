@@ -6,7 +6,7 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Port;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
-import io.nonet.topology.VersionFacts;
+import io.nonet.topology.versions.internal.VersionFacts;
 import io.nonet.topology.Versions;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +17,7 @@ public abstract class ConsulComponent implements Component {
     /** The gRPC ports that a Consul agent opens for Connect, without and with TLS. */
     static final int GRPC = 8502;
 
-    static final int GRPC_TLS = 8503;
+    public static final int GRPC_TLS = 8503;
 
     private static final int OFF = -1;
 
@@ -65,7 +65,7 @@ public abstract class ConsulComponent implements Component {
     }
 
     /** A line of an ACL policy. */
-    static String rule(String resource, String name, String policy) {
+    public static String rule(String resource, String name, String policy) {
         return "%s \"%s\" { policy = \"%s\" }".formatted(resource, name, policy);
     }
 
@@ -133,7 +133,7 @@ public abstract class ConsulComponent implements Component {
                     NodeFiles.KEY_FILE,
                     Port.CONSUL_HTTPS.number(),
                     String.join(" ", servers));
-            files.file(ApiProxy.script(Agent.NOMAD), script, NodeFiles.PUBLIC);
+            files.file(NodeFiles.startScript(Agent.NOMAD), script, NodeFiles.PUBLIC);
         }
     }
 

@@ -8,7 +8,7 @@ public final class ConsulNames {
 
     private ConsulNames() {}
 
-    static String renamed(NodeSpec node) {
+    public static String renamed(NodeSpec node) {
         return node.name() + RENAMED;
     }
 

@@ -18,7 +18,7 @@ final class ConsulServer extends ConsulComponent {
     /** Consul recognises servers by these alone ({@code verify_server_hostname}). */
     @Override
     public List<String> certificateNames(Topology topology, NodeSpec node) {
-        return Resolver.domains(topology).stream()
+        return ClusterNames.domains(topology).stream()
                 .map(domain -> "server." + topology.datacenter() + "." + domain)
                 .flatMap(server -> Stream.of(server, node.name() + "." + server))
                 .toList();

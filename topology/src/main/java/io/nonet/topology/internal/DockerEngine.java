@@ -1,5 +1,8 @@
 package io.nonet.topology.internal;
 
+import io.nonet.topology.names.internal.LinuxCapabilities;
+import io.nonet.topology.names.internal.AllowList;
+import io.nonet.support.internal.Resources;
 import io.nonet.topology.ClientSettings;
 import io.nonet.topology.Driver;
 import io.nonet.topology.NodeSpec;
@@ -63,7 +66,7 @@ final class DockerEngine implements Component {
         if (Egress.isFiltered(files.topology)) {
             String inside = Stream.concat(
                             files.topology.allow().stream().filter(AllowList::isAddress),
-                            Resolver.domains(files.topology).stream())
+                            ClusterNames.domains(files.topology).stream())
                     .collect(Collectors.joining(" "));
             files.file(PROXY, Resources.text(DockerEngine.class, "engine-proxy.pl"), NodeFiles.PUBLIC);
             files.file(

@@ -1,10 +1,15 @@
 package io.nonet.topology.internal;
 
+import io.nonet.topology.settings.internal.AgentSettings;
+import io.nonet.topology.profiles.internal.AgentProfiles;
+import io.nonet.topology.settings.internal.Merge;
+import io.nonet.topology.settings.internal.ConfigurationReader;
+import io.nonet.topology.settings.internal.AgentSetting;
+import io.nonet.topology.profiles.internal.FilteredFile;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
-import io.nonet.topology.TopologyParts;
-import io.nonet.topology.VersionFacts;
+import io.nonet.topology.versions.internal.VersionFacts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,13 +29,13 @@ public final class EffectiveSettings {
 
     /** Returns the texts of the files that Nonet writes for an agent, in the order of their names. */
     public static Map<String, String> files(Topology topology, NodeSpec node, Agent agent) {
-        return VerbatimFiles.asLaunched(topology).textsOf(node, agent);
+        return NodeRendering.textsOf(topology, node, agent);
     }
 
     /** Returns only the settings that an agent has from the user's {@code --like} folder. */
     public static AgentSettings fromUser(Topology topology, NodeSpec node, Agent agent) {
         List<FilteredFile> files =
-                TopologyParts.of(topology).like().orElseThrow().files(agent, node);
+                AgentProfiles.of(topology).orElseThrow().files(agent, node);
         return merge(
                 topology,
                 node,

@@ -1,5 +1,7 @@
 package io.nonet.topology.internal;
 
+import io.nonet.topology.names.internal.VersionNumber;
+import io.nonet.topology.names.internal.AllowList;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
@@ -87,7 +89,7 @@ public final class Egress implements Component {
         if (!isFiltered(topology)
                 || host.matches("|localhost|127\\.[\\d.]+|0\\.0\\.0\\.0|172\\.26\\.64\\.1")
                 || host.matches("\\$\\{(attr\\.unique\\.network\\.ip-address|nomad_(host_)?(ip|addr)_.*)}")
-                || host.equals(Resolver.ENGINE_GATEWAY)
+                || host.equals(ClusterNames.ENGINE_GATEWAY)
                 || topology.nodes().stream().anyMatch(node -> node.name().equals(host))
                 || topology.allow().stream().anyMatch(allowed -> AllowList.covers(allowed, host))) {
             return Reach.OPEN;
@@ -96,7 +98,7 @@ public final class Egress implements Component {
                 ? topology.subnet().filter(subnet -> subnet.contains(host)).isPresent()
                 : host.contains("${")
                         || topology.allow().stream().anyMatch(AllowList::isAddress)
-                        || Resolver.domains(topology).stream().anyMatch(domain -> host.endsWith("." + domain));
+                        || ClusterNames.domains(topology).stream().anyMatch(domain -> host.endsWith("." + domain));
         return mayBeOpen ? Reach.UNKNOWN : Reach.OUTSIDE;
     }
 

@@ -1,9 +1,11 @@
 package io.nonet.topology.internal;
 
+import io.nonet.topology.profiles.internal.AgentProfiles;
+import io.nonet.support.internal.MessageText;
+import io.nonet.topology.profiles.internal.FilteredFile;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
-import io.nonet.topology.TopologyParts;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -44,10 +46,10 @@ public final class KeyCheck {
     }
 
     private String placeIn(String refusal, NodeSpec node) {
-        List<String> files = TopologyParts.of(topology).like().orElseThrow().files(agent, node).stream()
+        List<String> files = AgentProfiles.of(topology).orElseThrow().files(agent, node).stream()
                 .map(FilteredFile::name)
                 .toList();
-        return TopologyParts.of(topology).like().orElseThrow().notes().stream()
+        return AgentProfiles.of(topology).orElseThrow().notes().stream()
                 .filter(note -> note.outcome() == AgentProfiles.Outcome.HONOURED
                         && note.agent() == agent
                         && files.contains(note.place().replaceFirst(":\\d+$", "")))

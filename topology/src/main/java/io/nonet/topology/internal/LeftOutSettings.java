@@ -1,17 +1,23 @@
 package io.nonet.topology.internal;
 
+import io.nonet.topology.settings.internal.AgentSettings;
+import io.nonet.topology.profiles.internal.AgentProfiles;
+import io.nonet.topology.settings.internal.ConfigurationReader;
+import io.nonet.support.internal.MessageText;
+import io.nonet.topology.settings.internal.AgentSetting;
+import io.nonet.topology.settings.internal.SettingTable;
+import io.nonet.topology.profiles.internal.FilteredFile;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
-import io.nonet.topology.TopologyParts;
-import io.nonet.topology.VersionFacts;
-import io.nonet.topology.VersionRange;
+import io.nonet.topology.versions.internal.VersionFacts;
+import io.nonet.topology.versions.internal.VersionRange;
 import io.nonet.topology.Versions;
-import io.nonet.topology.internal.AgentProfiles.Note;
-import io.nonet.topology.internal.AgentProfiles.Outcome;
-import io.nonet.topology.internal.SettingTable.Row;
-import io.nonet.topology.internal.SettingTable.Treatment;
+import io.nonet.topology.profiles.internal.AgentProfiles.Note;
+import io.nonet.topology.profiles.internal.AgentProfiles.Outcome;
+import io.nonet.topology.settings.internal.SettingTable.Row;
+import io.nonet.topology.settings.internal.SettingTable.Treatment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +32,7 @@ public final class LeftOutSettings {
      * Settings that only name or report something are not among them.
      */
     public static List<String> gaps(Topology topology) {
-        return TopologyParts.of(topology).like().stream()
+        return AgentProfiles.of(topology).stream()
                 .flatMap(like -> Stream.concat(
                         ofOtherVersions(like, topology),
                         unknown(topology).stream().map(LeftOutSettings::gap)))
@@ -84,7 +90,7 @@ public final class LeftOutSettings {
 
     /** Returns the notes on keys that the table lacks, and that no other file gives the agents. A newer version may accept them. */
     public static List<Note> unknown(Topology topology) {
-        return TopologyParts.of(topology).like().stream()
+        return AgentProfiles.of(topology).stream()
                 .flatMap(like -> like.notes().stream())
                 .filter(note ->
                         note.outcome() == Outcome.LEFT_OUT && topology.agents().contains(note.agent()))
@@ -107,10 +113,10 @@ public final class LeftOutSettings {
      * @throws TopologyException if the files have a key that this version lacks
      */
     public static void requireNoneForNamedVersions(Topology topology) {
-        TopologyParts parts = TopologyParts.of(topology);
-        parts.like()
+        
+        AgentProfiles.of(topology)
                 .ifPresent(like -> Stream.of(Agent.values())
-                        .filter(agent -> parts.namesVersion(agent)
+                        .filter(agent -> topology.namesVersion(agent)
                                 && topology.versions().of(agent).equals(Versions.DEFAULT.of(agent)))
                         .forEach(agent ->
                                 requireNone(like, agent, topology.versions().of(agent))));

@@ -1,14 +1,20 @@
 package io.nonet.topology.internal;
 
+import io.nonet.topology.profiles.internal.LikeNotes;
+import io.nonet.topology.settings.internal.AgentSettings;
+import io.nonet.topology.profiles.internal.AgentProfiles;
+import io.nonet.topology.settings.internal.ConfigurationWriter;
+import io.nonet.support.internal.MessageText;
+import io.nonet.topology.settings.internal.AgentSetting;
+import io.nonet.topology.profiles.internal.FilteredFile;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Driver;
 import io.nonet.topology.HostVolume;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
-import io.nonet.topology.TopologyParts;
-import io.nonet.topology.internal.AgentProfiles.Note;
-import io.nonet.topology.internal.AgentProfiles.Outcome;
+import io.nonet.topology.profiles.internal.AgentProfiles.Note;
+import io.nonet.topology.profiles.internal.AgentProfiles.Outcome;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -33,10 +39,10 @@ public final class LikeSummary {
 
     /** A few lines; none for a cluster without such files. */
     public static List<String> brief(Topology topology) {
-        if (TopologyParts.of(topology).like().isEmpty()) {
+        if (topology.like().isEmpty()) {
             return List.of();
         }
-        AgentProfiles profiles = TopologyParts.of(topology).like().get();
+        AgentProfiles profiles = AgentProfiles.of(topology).get();
         List<Note> notes = notes(topology);
         List<String> lines =
                 new ArrayList<>(List.of("like " + profiles.folder() + ": " + String.join("; ", shape(topology))));
@@ -63,10 +69,10 @@ public final class LikeSummary {
 
     /** The last of those lines, which say what was left out, skipped or assumed. */
     public static List<String> differences(Topology topology) {
-        if (TopologyParts.of(topology).like().isEmpty()) {
+        if (topology.like().isEmpty()) {
             return List.of();
         }
-        AgentProfiles profiles = TopologyParts.of(topology).like().get();
+        AgentProfiles profiles = AgentProfiles.of(topology).get();
         List<Note> notes = notes(topology);
         List<String> lines = new ArrayList<>();
         add(
@@ -84,11 +90,11 @@ public final class LikeSummary {
                 MessageText.some(texts(
                         notes.stream()
                                 .sorted(Comparator.comparing(
-                                        note -> note.detail().equals(AgentFiles.FOREIGN)))
+                                        note -> note.detail().equals(LikeNotes.FOREIGN)))
                                 .toList(),
                         Outcome.SKIPPED,
                         note -> note.place()
-                                + (note.detail().equals(AgentFiles.FOREIGN) ? "" : " (" + note.detail() + ")"))));
+                                + (note.detail().equals(LikeNotes.FOREIGN) ? "" : " (" + note.detail() + ")"))));
         Map<Boolean, List<Note>> byPlace = notes.stream()
                 .collect(Collectors.partitioningBy(note -> note.place().isEmpty()));
         add(
@@ -162,10 +168,10 @@ public final class LikeSummary {
 
     /** Nothing is honoured that no agent of this topology runs with. */
     private static List<Note> notes(Topology topology) {
-        if (TopologyParts.of(topology).like().isEmpty()) {
+        if (topology.like().isEmpty()) {
             return List.of();
         }
-        AgentProfiles profiles = TopologyParts.of(topology).like().get();
+        AgentProfiles profiles = AgentProfiles.of(topology).get();
         Map<Agent, List<AgentSettings>> running = new EnumMap<>(Agent.class);
         Map<Agent, List<AgentSetting>> given = new EnumMap<>(Agent.class);
         for (Agent agent : Agent.values()) {
@@ -186,7 +192,7 @@ public final class LikeSummary {
                 .map(LikeSummary::fileOf)
                 .collect(Collectors.toSet());
         Set<String> counts = Stream.of(Role.values())
-                .map(role -> FolderMessages.countKey(role, topology.nodes(role).size()))
+                .map(role -> LikeNotes.countKey(role, topology.nodes(role).size()))
                 .collect(Collectors.toSet());
         return profiles.notes().stream()
                 .filter(note -> note.outcome() != Outcome.SKIPPED || !used.contains(note.place()))

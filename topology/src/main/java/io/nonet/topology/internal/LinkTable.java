@@ -4,7 +4,6 @@ import io.nonet.topology.Link;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
-import io.nonet.topology.TopologyParts;
 import io.nonet.topology.internal.Component.Peers;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -31,7 +30,7 @@ public final class LinkTable {
 
     private LinkTable(Topology topology) {
         // A link that keeps its port keeps its connections, when other nodes come and go.
-        for (List<NodeSpec> earlier : TopologyParts.of(topology).earlierNodes()) {
+        for (List<NodeSpec> earlier : topology.earlierNodes()) {
             follow(topology.withNodes(earlier));
         }
         follow(topology);

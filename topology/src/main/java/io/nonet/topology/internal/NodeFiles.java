@@ -32,15 +32,15 @@ public final class NodeFiles {
     /** Room for the links of the largest cluster. */
     private static final String LINK_PORTS = "20000-20499";
 
-    final Topology topology;
-    final NodeSpec node;
-    final Addresses addresses;
+    public final Topology topology;
+    public final NodeSpec node;
+    public final Addresses addresses;
     /** All links that go through the node's Toxiproxy. */
     final List<ListenedLink> links;
     /** Ports of components, which Nomad must not give to tasks. */
     final Set<String> reservedPorts = new LinkedHashSet<>();
     /** What Nomad waits for at each start: arguments of the image's {@code wait-for}, joined by colons, such as {@code port:8501}. */
-    final Set<String> beforeNomad = new LinkedHashSet<>();
+    public final Set<String> beforeNomad = new LinkedHashSet<>();
 
     private final Secrets secrets;
     private final Map<String, String> variables = new LinkedHashMap<>();
@@ -73,7 +73,7 @@ public final class NodeFiles {
     }
 
     /** Returns all files by their paths. Call it once, after everything was added. */
-    Map<String, Text> finish() {
+    public Map<String, Text> finish() {
         StringBuilder environment = new StringBuilder();
         variables.forEach((name, value) ->
                 environment.append(name).append('=').append(value).append('\n'));
@@ -85,7 +85,7 @@ public final class NodeFiles {
     }
 
     /** One of the user's files with only its behaviour. An agent reads these in their order, right after Nonet's own. */
-    static String behaviour(Agent agent, int number, String name) {
+    public static String behaviour(Agent agent, int number, String name) {
         String plain =
                 name.replaceFirst("(?s).*/", "").replaceFirst("(?s)\\..*", "").replaceAll("[^\\w-]", "_");
         return "/etc/%1$s.d/%1$s.production.%2$03d-%3$.40s.hcl".formatted(agent.label(), number, plain);
@@ -106,7 +106,7 @@ public final class NodeFiles {
         return agent.name() + "_VERSION";
     }
 
-    String address() {
+    public String address() {
         return addresses.of(node);
     }
 
@@ -118,24 +118,24 @@ public final class NodeFiles {
                 .toList();
     }
 
-    String gossipKey(Agent agent) {
+    public String gossipKey(Agent agent) {
         return secrets.gossipKey(agent);
     }
 
-    String token(String name) {
+    public String token(String name) {
         return secrets.token(name);
     }
 
     /** A JSON file that only root can read. Several components may add to the same one. */
-    ObjectNode configuration(String path) {
+    public ObjectNode configuration(String path) {
         return configurations.computeIfAbsent(path, _ -> JsonNodeFactory.instance.objectNode());
     }
 
-    void file(String path, String content, int mode) {
+    public void file(String path, String content, int mode) {
         files.put(path, new Text(content, mode));
     }
 
-    void remove(String path) {
+    public void remove(String path) {
         files.remove(path);
     }
 
@@ -149,7 +149,7 @@ public final class NodeFiles {
         variables.put(name, value);
     }
 
-    void variable(String name, Collection<String> words) {
+    public void variable(String name, Collection<String> words) {
         variable(name, "'" + String.join(" ", words) + "'");
     }
 
@@ -176,4 +176,8 @@ public final class NodeFiles {
     static String endpoint(String ip, Port port) {
         return ip + ":" + port.number();
     }
+
+
+    /** The script that an agent's service runs before each start. */
+    public static String startScript(Agent agent) { return "/etc/nonet/" + agent.label() + "-start.sh"; }
 }

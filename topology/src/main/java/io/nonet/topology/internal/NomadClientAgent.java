@@ -1,5 +1,6 @@
 package io.nonet.topology.internal;
 
+import io.nonet.topology.names.internal.LinuxCapabilities;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.topology.Agent;
@@ -10,7 +11,7 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Port;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
-import io.nonet.topology.VersionFacts;
+import io.nonet.topology.versions.internal.VersionFacts;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -19,9 +20,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Configures a node's Nomad agent in client mode, which runs tasks. */
-final class NomadClientAgent extends NomadComponent {
+public final class NomadClientAgent extends NomadComponent {
     /** If it exists, the agent's script waits until Consul knows that token. */
-    static final String TOKEN_HEADER = "/etc/nonet/consul-token-header";
+    public static final String TOKEN_HEADER = "/etc/nonet/consul-token-header";
 
     @Override
     public String name() {

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Port;
 import io.nonet.topology.Topology;
-import io.nonet.topology.TopologyParts;
 import java.util.Optional;
 
 /** The configuration that Nomad agents in server mode and in client mode share. One agent may run in both modes. */
@@ -58,7 +57,7 @@ abstract class NomadComponent implements Component {
     /** The vendor's unit stops Nomad with SIGINT. Runit sends SIGTERM if this script fails. */
     private static String stopScript(Topology topology) {
         String ifAskedFor = "grep -Eqs '^[^#/]*leave_on_interrupt\"? *[=:] *\"?true' /etc/nomad.d/user-* && ";
-        return "#!/bin/sh\n" + (TopologyParts.of(topology).like().isPresent() ? "" : ifAskedFor)
+        return "#!/bin/sh\n" + (topology.like().isPresent() ? "" : ifAskedFor)
                 + "kill -INT \"$(cat supervise/pid)\"\n";
     }
 

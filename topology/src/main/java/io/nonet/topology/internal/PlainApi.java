@@ -12,12 +12,12 @@ import java.util.stream.Collectors;
  * Lets a client's tasks call the agents in plain HTTP. The packet filter redirects their connections to an HAProxy on the same node, which
  * adds mutual TLS and keeps the destination. So nothing plain leaves the node, and no agent has a plain port.
  */
-final class PlainApi implements Component {
+public final class PlainApi implements Component {
     private static final int PORT = 8499;
     private static final int CONSUL_HTTP = 8500;
     /** What tasks call their own node: the loopback, a usual Docker host, and the gateways of Docker's and Nomad's bridges. */
     private static final List<String> OWN_NODE =
-            List.of("127.0.0.1", Resolver.DOCKER_HOST, Resolver.ENGINE_GATEWAY, "172.26.64.1");
+            List.of("127.0.0.1", Resolver.DOCKER_HOST, ClusterNames.ENGINE_GATEWAY, "172.26.64.1");
 
     @Override
     public String name() {
@@ -81,7 +81,7 @@ final class PlainApi implements Component {
      *
      * @param asWritten the systems that run the user's files verbatim. All calls reach them as they are
      */
-    static void writeProxy(NodeFiles files, List<Agent> asWritten) {
+    public static void writeProxy(NodeFiles files, List<Agent> asWritten) {
         String unchanged = asWritten.stream()
                 .map(agent -> "  use_backend as_it_is if { dst_port %d }\n"
                         .formatted(agent == Agent.CONSUL ? CONSUL_HTTP : Port.NOMAD_HTTPS.number()))

@@ -1,17 +1,15 @@
 package io.nonet.topology.internal;
 
+import io.nonet.topology.names.internal.AllowList;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Port;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
-import io.nonet.topology.TopologyParts;
-import io.nonet.topology.VersionFacts;
+import io.nonet.topology.versions.internal.VersionFacts;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The resolver of a client's tasks: dnsmasq, which asks the node's Consul agent for names in its domains, and the machine's own
@@ -24,8 +22,6 @@ import java.util.stream.Stream;
 final class Resolver implements Component {
     /** The address that jobs know from a usual Docker host. The node has no interface with it. */
     static final String DOCKER_HOST = "172.17.0.1";
-    /** The gateway of the bridge of a client's own Docker engine. Unlike the former, it is no resolver of the user's. */
-    static final String ENGINE_GATEWAY = "172.31.255.1";
 
     private static final int PORT = 8653;
 
@@ -67,34 +63,16 @@ final class Resolver implements Component {
                 exec dnsmasq --keep-in-foreground --log-facility=- --conf-file=/dev/null --pid-file= --user=nobody --no-hosts \\
                     --cache-size=0 --bind-interfaces --listen-address=%s --port=%d %s %s
                 """.formatted(
-                        ENGINE_GATEWAY,
+                        ClusterNames.ENGINE_GATEWAY,
                         DOCKER_HOST,
                         files.topology.offline() || !Egress.isFiltered(files.topology) ? "" : Egress.FIND_NAME_SERVERS,
                         files.address(),
                         PORT,
                         otherNames(files),
-                        domains(files.topology).stream()
+                        ClusterNames.domains(files.topology).stream()
                                 .map(domain -> "--server=/" + domain + "/"
                                         + (hasConsul ? "127.0.0.1#" + Port.CONSUL_DNS.number() : ""))
                                 .collect(Collectors.joining(" "))));
-    }
-
-    /**
-     * Returns Consul's DNS domains, including those that the user's files set. No name in them is asked for outside, where it could lead to
-     * the real cluster.
-     */
-    static List<String> domains(Topology topology) {
-        Stream<AgentSetting> ofProfiles = TopologyParts.of(topology).like().stream()
-                .flatMap(like -> like.profiles().stream())
-                .flatMap(profile -> profile.files().stream())
-                .flatMap(file -> file.settings().stream());
-        Stream<AgentSetting> ofFiles = topology.configuration().stream()
-                .flatMap(file -> ConfigurationReader.read(file.name(), file.text()).stream());
-        Stream<String> own = Stream.concat(ofProfiles, ofFiles)
-                .filter(setting ->
-                        setting.key().matches("(alt_)?domain") && setting.text().matches("\\w[\\w.-]*"))
-                .map(setting -> setting.text().toLowerCase(Locale.ROOT).replaceFirst("\\.$", ""));
-        return Stream.concat(Stream.of("consul"), own).distinct().toList();
     }
 
     /** The options for names outside of those. Offline, only those of the nodes exist. */
@@ -137,6 +115,6 @@ final class Resolver implements Component {
                     iifname != "lo" meta l4proto { tcp, udp } th dport %3$d drop
                   }
                 }
-                """.formatted(DOCKER_HOST + ", " + ENGINE_GATEWAY, ip, PORT, Port.CONSUL_DNS.number());
+                """.formatted(DOCKER_HOST + ", " + ClusterNames.ENGINE_GATEWAY, ip, PORT, Port.CONSUL_DNS.number());
     }
 }

@@ -1,10 +1,13 @@
 package io.nonet.topology.internal;
 
+import io.nonet.topology.profiles.internal.StatedProfile;
+import io.nonet.topology.profiles.internal.AgentProfiles;
+import io.nonet.topology.settings.internal.SettingWords;
+import io.nonet.topology.settings.internal.MissingValue;
 import io.nonet.topology.ClientSettings;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
-import io.nonet.topology.TopologyParts;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,7 +34,7 @@ public final class RevealedValues {
 
     /** Returns a copy of the topology whose clients have the chosen values. */
     public static Topology reveal(Topology topology, Choice choice) {
-        AgentProfiles like = TopologyParts.of(topology).like().orElseThrow();
+        AgentProfiles like = AgentProfiles.of(topology).orElseThrow();
         UnaryOperator<NodeSpec> change = node -> node.is(Role.NOMAD_CLIENT)
                 ? new NodeSpec(node.name(), node.runs(), with(node.client(), like.withheld(node), choice))
                 : node;
@@ -44,7 +47,7 @@ public final class RevealedValues {
         withheld.forEach((key, stated) -> choice.of(
                         key,
                         Optional.of(stated).filter(text -> !MissingValue.isIn(text)),
-                        HonouredSettings.namesASecret(key))
+                        SettingWords.namesASecret(key))
                 .ifPresent(value -> chosen.put(key, value)));
         Map<String, String> meta = new TreeMap<>(client.meta());
         chosen.forEach((key, value) -> {

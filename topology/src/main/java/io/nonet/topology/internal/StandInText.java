@@ -1,8 +1,15 @@
 package io.nonet.topology.internal;
 
+import io.nonet.topology.profiles.internal.AgentText;
+import io.nonet.topology.settings.internal.HclLexer;
+import io.nonet.topology.settings.internal.ConfigurationWriter;
+import io.nonet.topology.settings.internal.ConfigurationReader;
+import io.nonet.topology.settings.internal.AgentSetting;
+import io.nonet.topology.settings.internal.MissingValue;
+import io.nonet.topology.settings.internal.SettingTable;
 import io.nonet.topology.Agent;
-import io.nonet.topology.internal.ConfigurationReader.Piece;
-import io.nonet.topology.internal.SettingTable.Row;
+import io.nonet.topology.settings.internal.ConfigurationReader.Piece;
+import io.nonet.topology.settings.internal.SettingTable.Row;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -20,7 +27,7 @@ import java.util.stream.Collectors;
  *
  * @param name for the agent, which tells JSON from HCL by it
  */
-record StandInText(AgentText source, String name, String text) {
+public record StandInText(AgentText source, String name, String text) {
     /** Makes a copy with all settings, for a program that only judges it. */
     static StandInText of(Agent agent, int number, AgentText source, StandInValues values) {
         StandInText whole = new StandInText(source, "file-%03d.%s".formatted(number, ending(source)), source.text());
@@ -33,7 +40,7 @@ record StandInText(AgentText source, String name, String text) {
      * @param isKept gets each value, and each block. Any other block stays only for what is kept in it
      * @param values gets each text that is kept
      */
-    static StandInText forNode(
+    public static StandInText forNode(
             AgentText source, Predicate<AgentSetting> isKept, Function<AgentSetting, Optional<String>> values) {
         StandInText whole = new StandInText(source, "file." + ending(source), source.text());
         Map<List<?>, Boolean> verdicts = new HashMap<>();
@@ -73,7 +80,7 @@ record StandInText(AgentText source, String name, String text) {
     }
 
     /** Returns the extension of its name, without the dot. */
-    String ending() {
+    public String ending() {
         return ending(source);
     }
 

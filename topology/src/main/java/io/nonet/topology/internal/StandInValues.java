@@ -1,8 +1,12 @@
 package io.nonet.topology.internal;
 
+import io.nonet.topology.settings.internal.AgentSetting;
+import io.nonet.topology.settings.internal.SettingWords;
+import io.nonet.topology.settings.internal.MissingValue;
+import io.nonet.topology.settings.internal.SettingTable;
 import io.nonet.topology.Agent;
-import io.nonet.topology.internal.SettingTable.Row;
-import io.nonet.topology.internal.SettingTable.Treatment;
+import io.nonet.topology.settings.internal.SettingTable.Row;
+import io.nonet.topology.settings.internal.SettingTable.Treatment;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
@@ -52,7 +56,7 @@ final class StandInValues {
             return Optional.empty();
         }
         if (value.isEmpty()
-                || (!HonouredSettings.namesASecret(key) && PLAIN.matcher(value).matches())
+                || (!SettingWords.namesASecret(key) && PLAIN.matcher(value).matches())
                 || (CHOICE.matcher(key).matches() && value.matches("[\\w,-]+"))) {
             return Optional.empty();
         }

@@ -1,5 +1,13 @@
 package io.nonet.topology.internal;
 
+import io.nonet.topology.settings.internal.AgentSettings;
+import io.nonet.topology.profiles.internal.AgentProfiles;
+import io.nonet.topology.settings.internal.ConfigurationWriter;
+import io.nonet.topology.settings.internal.ConfigurationReader;
+import io.nonet.topology.settings.internal.AgentSetting;
+import io.nonet.topology.settings.internal.SettingWords;
+import io.nonet.topology.settings.internal.SettingTable;
+import io.nonet.topology.profiles.internal.FilteredFile;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.topology.Agent;
 import java.util.ArrayList;
@@ -10,7 +18,7 @@ import java.util.function.Predicate;
  * Writes the settings that were copied from the user's agent configuration ({@code --like}) into a node's files, and restores HashiCorp's
  * defaults where Nonet would use its own.
  */
-final class UserBehaviour {
+public final class UserBehaviour {
     private static final String RESERVED_PORTS = "client.reserved.reserved_ports";
 
     /** Honoured keys that follow from the topology. */
@@ -99,9 +107,9 @@ final class UserBehaviour {
     }
 
     /** Whether a setting of the user's does not reach a node, even if it is honoured. */
-    static boolean staysAway(NodeFiles files, Agent agent, AgentSetting setting) {
+    public static boolean staysAway(NodeFiles files, Agent agent, AgentSetting setting) {
         String version = files.topology.versions(files.node).of(agent);
-        return HonouredSettings.isTooQuiet(setting)
+        return SettingWords.isTooQuiet(setting)
                 || SettingTable.find(agent, setting)
                         .filter(row -> row.versions().contains(version)
                                 && row.isBlock() == (setting.form() == AgentSetting.Form.BLOCK))

@@ -6,7 +6,7 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Port;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
-import io.nonet.topology.VersionFacts;
+import io.nonet.topology.versions.internal.VersionFacts;
 import java.util.List;
 
 /** Connects a Nomad agent to Vault: by a token role, or by workload identities where Nomad knows nothing else. */

@@ -1,8 +1,8 @@
 package io.nonet.topology.pki;
 
+import io.nonet.support.internal.Pem;
 import static java.util.Objects.requireNonNull;
 
-import io.nonet.topology.pki.internal.PkiException;
 import java.io.IOException;
 import java.io.StringReader;
 import org.bouncycastle.openssl.PEMKeyPair;
@@ -36,7 +36,7 @@ public record Identity(String certificatePem, String privateKeyPem) {
             return new Identity(
                     certificatePem,
                     parser.readObject() instanceof PEMKeyPair pair
-                            ? Authority.pem(
+                            ? Pem.pem(
                                     "PRIVATE KEY", pair.getPrivateKeyInfo().getEncoded())
                             : keyPem);
         } catch (IOException e) {

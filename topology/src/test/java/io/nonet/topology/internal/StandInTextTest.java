@@ -1,5 +1,8 @@
 package io.nonet.topology.internal;
 
+import io.nonet.topology.profiles.internal.AgentText;
+import io.nonet.topology.settings.internal.ConfigurationReader;
+import io.nonet.topology.settings.internal.MissingValue;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 

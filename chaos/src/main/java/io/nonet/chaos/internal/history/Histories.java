@@ -12,7 +12,7 @@ import io.nonet.observe.Observation.Request;
 import io.nonet.observe.Observations;
 import io.nonet.observe.Outcome;
 import io.nonet.observe.TimedObservation;
-import io.nonet.observe.internal.FileErrors;
+import io.nonet.support.internal.FileErrors;
 import io.nonet.observe.internal.RunFileEnd;
 import io.nonet.observe.internal.RunFileException;
 import io.nonet.observe.internal.RunFileReader;

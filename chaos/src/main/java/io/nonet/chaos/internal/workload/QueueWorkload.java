@@ -10,7 +10,7 @@ import io.nonet.client.nomad.JobStub;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.internal.TaskTokens;
 import io.nonet.topology.NodeSpec;
-import io.nonet.topology.internal.Resources;
+import io.nonet.support.internal.Resources;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

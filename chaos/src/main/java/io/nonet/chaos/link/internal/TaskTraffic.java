@@ -10,7 +10,7 @@ import io.nonet.cluster.internal.Parallel;
 import io.nonet.topology.Role;
 import io.nonet.topology.Subnet;
 import io.nonet.topology.config.internal.MachineFile;
-import io.nonet.topology.internal.Resources;
+import io.nonet.support.internal.Resources;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

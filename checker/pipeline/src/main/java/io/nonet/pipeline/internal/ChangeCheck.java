@@ -11,9 +11,8 @@ import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.scenarios.workload.internal.GivenValues;
 import io.nonet.topology.Topology;
-import io.nonet.topology.TopologyParts;
-import io.nonet.topology.internal.AgentChange;
-import io.nonet.topology.internal.AgentChange.Difference;
+import io.nonet.trial.internal.rollout.AgentChange;
+import io.nonet.trial.internal.rollout.AgentDifference;
 import io.nonet.topology.internal.LeftOutSettings;
 import io.nonet.trial.internal.change.PlannedChange;
 import io.nonet.trial.internal.change.Suspects;
@@ -68,7 +67,7 @@ final class ChangeCheck {
 
     /** What today's agents refuse as well is not the change's. */
     private static Optional<Ending> ofJobs(PlannedChange change, ReadJob job, ParsedJobs parsed) {
-        List<Difference> differences = change.agents().differences();
+        List<AgentDifference> differences = change.agents().differences();
         if (parsed.refusedBy(change.agents().from()).isPresent()) {
             return Optional.empty();
         }
@@ -85,7 +84,7 @@ final class ChangeCheck {
 
     /** What the jobs lack only with the next files, such as enough clients that suit them. */
     private static Optional<String> whyUnplaced(AgentChange change, JobCluster cluster, List<AdaptedJob> jobs) {
-        if (TopologyParts.of(change.from()).like().isEmpty()) {
+        if (change.from().like().isEmpty()) {
             return Optional.empty();
         }
         List<String> unmet = cluster.fit(change.to(), jobs).unmet();

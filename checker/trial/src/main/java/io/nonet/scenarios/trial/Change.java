@@ -1,10 +1,10 @@
 package io.nonet.scenarios.trial;
 
-import io.nonet.cluster.internal.AgentFolder;
+import io.nonet.topology.profiles.internal.FolderReader;
+import io.nonet.topology.profiles.internal.AgentProfiles;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
-import io.nonet.topology.TopologyParts;
-import io.nonet.topology.internal.AgentChange;
+import io.nonet.trial.internal.rollout.AgentChange;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.List;
@@ -35,8 +35,8 @@ public final class Change {
     public static Change ofFiles(Path today, Path next) {
         return new Change(
                 List.of(
-                        AgentFolder.read(today, today.toString(), List.of()),
-                        AgentFolder.read(next, next.toString(), List.of())),
+                        FolderReader.installed().read(today, today.toString(), List.of()),
+                        FolderReader.installed().read(next, next.toString(), List.of())),
                 Map.of(),
                 Optional.empty());
     }
@@ -67,12 +67,11 @@ public final class Change {
 
     AgentChange on(Topology running) {
         Topology from = files.isEmpty() ? running : withVersionsOf(running, files.get(0));
-        if (!TopologyParts.of(from)
-                .like()
+        if (!AgentProfiles.of(from)
                 .map(like -> like.profiles())
-                .equals(TopologyParts.of(running).like().map(like -> like.profiles()))) {
+                .equals(AgentProfiles.of(running).map(like -> like.profiles()))) {
             throw new IllegalArgumentException("Expected a cluster like "
-                    + TopologyParts.of(from).like().orElseThrow().folder() + ", found another");
+                    + AgentProfiles.of(from).orElseThrow().folder() + ", found another");
         }
         Topology to = files.isEmpty() ? running : withVersionsOf(running, files.get(1));
         for (Map.Entry<Agent, String> version : versions.entrySet()) {

@@ -17,7 +17,7 @@ import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.PlannedJob;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.internal.ShippedJobFiles;
-import io.nonet.topology.Release;
+import io.nonet.topology.versions.internal.Release;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;
 import io.nonet.trial.internal.disturb.DisturbanceAction;

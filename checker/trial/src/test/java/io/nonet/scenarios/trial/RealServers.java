@@ -13,7 +13,6 @@ import io.nonet.observe.Observation.JobTried.Single;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.Polling;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;

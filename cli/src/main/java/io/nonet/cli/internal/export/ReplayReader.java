@@ -13,7 +13,7 @@ import io.nonet.observe.internal.VisibleText;
 import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
 import io.nonet.reports.model.KeptHistory;
 import io.nonet.topology.Topology;
-import io.nonet.topology.TopologyBuilder;
+import io.nonet.topology.Topology;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -208,7 +208,7 @@ final class ReplayReader {
 
     /** Returns the topology to launch. It has any subnet, so that it can run beside the recorded cluster, unless addresses are needed. */
     private Topology toLaunch() {
-        TopologyBuilder builder = topology.toBuilder().name(Topology.nineNodes().name());
+        Topology.Builder builder = topology.toBuilder().name(Topology.nineNodes().name());
         String subnet = topology.subnet().orElseThrow().toString();
         String prefix = subnet.substring(0, subnet.lastIndexOf('.') + 1);
         Stream<String> texts = Stream.concat(

@@ -6,7 +6,7 @@ import io.nonet.cli.internal.export.Replay.Step;
 import io.nonet.cluster.internal.ShellWord;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.file.TopologyFile;
-import io.nonet.topology.internal.Resources;
+import io.nonet.support.internal.Resources;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

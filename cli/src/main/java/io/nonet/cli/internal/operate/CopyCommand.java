@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.nonet.cli.internal.fault.OperatorCommand;
 import io.nonet.cluster.Cluster;
-import io.nonet.observe.internal.FileErrors;
+import io.nonet.support.internal.FileErrors;
 import io.nonet.operator.Operator;
 import io.nonet.operator.internal.NodeWords;
 import io.nonet.pipeline.internal.host.InputFile.WrongFileException;

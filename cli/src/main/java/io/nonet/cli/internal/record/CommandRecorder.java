@@ -15,7 +15,7 @@ import io.nonet.observe.Observation.Request;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.RunFolder;
 import io.nonet.observe.Timeline;
-import io.nonet.observe.internal.FileErrors;
+import io.nonet.support.internal.FileErrors;
 import io.nonet.observe.internal.KeptRun;
 import io.nonet.observe.internal.OwnerOnly;
 import io.nonet.observe.internal.RunFile;

@@ -5,7 +5,7 @@ import io.nonet.cli.internal.selftest.Result.Status;
 import io.nonet.junit.Story;
 import io.nonet.observe.Timeline;
 import io.nonet.scenarios.workload.Polling;
-import io.nonet.topology.VersionFact;
+import io.nonet.topology.versions.internal.VersionFact;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -11,7 +11,7 @@ import io.nonet.jobs.internal.placement.Placement;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.internal.Task;
-import io.nonet.topology.VersionFacts;
+import io.nonet.topology.versions.internal.VersionFacts;
 import java.time.Duration;
 import java.util.List;
 

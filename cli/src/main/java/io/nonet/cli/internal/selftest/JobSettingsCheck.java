@@ -2,7 +2,7 @@ package io.nonet.cli.internal.selftest;
 
 import io.nonet.client.ApiException;
 import io.nonet.client.nomad.NomadClient;
-import io.nonet.topology.JobSetting;
+import io.nonet.topology.versions.internal.JobSetting;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

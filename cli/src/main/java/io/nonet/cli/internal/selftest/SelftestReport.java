@@ -12,7 +12,7 @@ import io.nonet.cli.internal.selftest.Result.Status;
 import io.nonet.observe.Redaction;
 import io.nonet.observe.Verdict;
 import io.nonet.topology.Agent;
-import io.nonet.topology.Release;
+import io.nonet.topology.versions.internal.Release;
 import io.nonet.topology.Topology;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -12,7 +12,7 @@ import io.nonet.scenarios.internal.bugs.Bug;
 import io.nonet.scenarios.internal.bugs.Bugs;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Driver;
-import io.nonet.topology.Release;
+import io.nonet.topology.versions.internal.Release;
 import io.nonet.topology.Topology;
 import java.time.Duration;
 import java.util.ArrayList;

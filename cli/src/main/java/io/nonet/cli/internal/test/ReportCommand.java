@@ -9,7 +9,7 @@ import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.cli.internal.command.Terminal;
 import io.nonet.cli.internal.export.Export;
 import io.nonet.cli.internal.record.ClusterRuns;
-import io.nonet.observe.internal.FileErrors;
+import io.nonet.support.internal.FileErrors;
 import io.nonet.observe.internal.OutputFile;
 import io.nonet.observe.internal.OutputFile.ForeignFileException;
 import io.nonet.observe.internal.OutputFormat;

@@ -1,5 +1,6 @@
 package io.nonet.cli.internal.test;
 
+import io.nonet.topology.profiles.internal.AgentProfiles;
 import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cli.internal.test.UpgradeOptions.Upgrades;
 import io.nonet.cluster.EnvironmentUnusableException;
@@ -9,12 +10,11 @@ import io.nonet.pipeline.internal.cluster.TopologyChoice;
 import io.nonet.pipeline.internal.cluster.TopologyKeys;
 import io.nonet.topology.ClientSettings;
 import io.nonet.topology.NodeSpec;
-import io.nonet.topology.Release;
+import io.nonet.topology.versions.internal.Release;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
-import io.nonet.topology.TopologyBuilder;
-import io.nonet.topology.TopologyParts;
-import io.nonet.topology.internal.ComponentNames;
+import io.nonet.topology.Topology;
+import io.nonet.topology.names.internal.ComponentNames;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -67,7 +67,7 @@ record ScenarioPlan(Topology topology, Optional<Upgrades> upgrades, List<String>
         Optional<Topology> file = options.inFile();
         if (options.choosesLayout()) {
             Topology chosen = options.temporary(scenario.topology().name());
-            if (TopologyParts.of(chosen).like().isPresent()) {
+            if (chosen.like().isPresent()) {
                 return like(chosen, scenario, options, context);
             }
             List<String> lacks = scenario.lacks(chosen);
@@ -93,7 +93,7 @@ record ScenarioPlan(Topology topology, Optional<Upgrades> upgrades, List<String>
     /** The user's cluster, with more clients if that is all it lacks. Otherwise the scenario's own nodes, with the user's behaviour. */
     private static Topology like(
             Topology chosen, ScenarioDescription scenario, TopologyChoice options, CliContext context) {
-        String folder = TopologyParts.of(chosen).like().orElseThrow().folder();
+        String folder = AgentProfiles.of(chosen).orElseThrow().folder();
         Topology own = scenario.topology();
         Needs needs = scenario.test().getAnnotation(Needs.class);
         if (needs != null) {
@@ -170,7 +170,7 @@ record ScenarioPlan(Topology topology, Optional<Upgrades> upgrades, List<String>
 
     /** The chosen nodes, with the ACLs and the mesh that the scenario asks for, and its versions where the user has chosen none. */
     private static Topology withOwnSettings(Topology chosen, Topology own, TopologyChoice options) {
-        TopologyBuilder builder =
+        Topology.Builder builder =
                 chosen.toBuilder().acl(chosen.acl() || own.acl()).connect(chosen.connect() || own.connect());
         chosen.agents().stream()
                 .filter(agent -> !options.chooses(agent))

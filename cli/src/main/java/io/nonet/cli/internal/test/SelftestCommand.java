@@ -11,13 +11,12 @@ import io.nonet.cli.internal.selftest.SelftestReport;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.junit.ClusterRun;
 import io.nonet.observe.Verdict;
-import io.nonet.observe.internal.FileErrors;
+import io.nonet.support.internal.FileErrors;
 import io.nonet.observe.internal.OutputFile;
 import io.nonet.observe.internal.OutputFormat;
-import io.nonet.topology.Release;
+import io.nonet.topology.versions.internal.Release;
 import io.nonet.topology.Topology;
-import io.nonet.topology.TopologyParts;
-import io.nonet.topology.VersionFact;
+import io.nonet.topology.versions.internal.VersionFact;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -93,7 +92,7 @@ public final class SelftestCommand extends CliCommand {
                 .acl(false)
                 .plainApi(false)
                 .build();
-        if (TopologyParts.of(topology).like().isPresent()) {
+        if (topology.like().isPresent()) {
             throw wrong(
                     "like in " + options.choice().fileName().orElseThrow()
                             + ": expected without selftest, which tries versions on the usual nine nodes; --no-config ignores that file");

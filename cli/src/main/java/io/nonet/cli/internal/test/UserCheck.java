@@ -6,7 +6,7 @@ import io.nonet.cli.internal.use.AgentBinaries;
 import io.nonet.cli.internal.use.TargetAgents;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.observe.internal.FileErrors;
+import io.nonet.support.internal.FileErrors;
 import io.nonet.pipeline.internal.host.UserShell;
 import io.nonet.scenarios.trial.JobCheck;
 import io.nonet.scenarios.trial.JobCheck.Moment;

@@ -7,7 +7,7 @@ import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.cli.internal.command.HumanText;
 import io.nonet.cli.internal.command.Terminal;
-import io.nonet.observe.internal.FileErrors;
+import io.nonet.support.internal.FileErrors;
 import io.nonet.pipeline.internal.Pipeline.Mending;
 import io.nonet.pipeline.internal.fix.FixedFiles;
 import io.nonet.pipeline.internal.fix.FixedFiles.Diff;

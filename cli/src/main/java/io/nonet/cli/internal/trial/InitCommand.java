@@ -5,7 +5,7 @@ import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.cli.internal.command.HumanText;
 import io.nonet.cli.internal.command.Terminal;
 import io.nonet.jobs.internal.settings.Key;
-import io.nonet.observe.internal.FileErrors;
+import io.nonet.support.internal.FileErrors;
 import io.nonet.observe.internal.VisibleText;
 import io.nonet.pipeline.internal.cluster.TopologyChoice;
 import io.nonet.pipeline.internal.cluster.TopologyKeys;

@@ -3,7 +3,7 @@ package io.nonet.cli.internal.trial;
 import io.nonet.pipeline.internal.read.JobPaths;
 import io.nonet.pipeline.internal.repository.JobEntry;
 import io.nonet.pipeline.internal.repository.JobsFile;
-import io.nonet.topology.internal.NearestWord;
+import io.nonet.support.internal.NearestWord;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;

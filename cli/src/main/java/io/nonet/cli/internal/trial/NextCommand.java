@@ -13,7 +13,7 @@ import io.nonet.pipeline.internal.request.TrialKeys;
 import io.nonet.reports.internal.html.Survival;
 import io.nonet.scenarios.workload.internal.GivenValues;
 import io.nonet.topology.Agent;
-import io.nonet.topology.VersionFacts;
+import io.nonet.topology.versions.internal.VersionFacts;
 import io.nonet.trial.internal.finding.AdviceKind;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.run.TrialOutcome;

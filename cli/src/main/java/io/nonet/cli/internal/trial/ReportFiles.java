@@ -3,7 +3,7 @@ package io.nonet.cli.internal.trial;
 import io.nonet.cli.internal.command.CliCommand.CommandOptions;
 import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.observe.internal.FileErrors;
+import io.nonet.support.internal.FileErrors;
 import io.nonet.observe.internal.OutputFile;
 import io.nonet.observe.internal.OutputFormat;
 import io.nonet.pipeline.internal.report.RepositoryJunitXml;

@@ -1,5 +1,6 @@
 package io.nonet.cli.internal.up;
 
+import io.nonet.topology.settings.internal.ConfigurationFiles;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cli.internal.command.CliCommand;
@@ -32,9 +33,9 @@ import io.nonet.pipeline.internal.host.InputFile;
 import io.nonet.scenarios.workload.internal.EnvoyImages;
 import io.nonet.topology.Agent;
 import io.nonet.topology.ConfigurationFile;
-import io.nonet.topology.Release;
+import io.nonet.topology.versions.internal.Release;
 import io.nonet.topology.Topology;
-import io.nonet.topology.TopologyBuilder;
+import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.file.TopologyFile;
 import java.nio.file.Path;
@@ -301,13 +302,13 @@ public final class UpCommand extends CliCommand {
 
     private Topology topology() {
         Topology topology = choice().topology();
-        TopologyBuilder builder = topology.toBuilder().name(name == null ? topology.name() : name);
+        Topology.Builder builder = topology.toBuilder().name(name == null ? topology.name() : name);
         List<TopologyException> refusals = new ArrayList<>();
         for (Agent agent : Agent.values()) {
             for (String given : agent == Agent.CONSUL ? consulConfig : nomadConfig) {
                 try {
                     builder.configuration(
-                            ConfigurationFile.read(agent, given, path -> InputFile.asSaved(Path.of(path))));
+                            ConfigurationFiles.read(agent, given, path -> InputFile.asSaved(Path.of(path))));
                 } catch (TopologyException e) {
                     refusals.add(e);
                 }

@@ -7,7 +7,7 @@ import io.nonet.cluster.internal.ShellWord;
 import io.nonet.cluster.internal.UnfinishedFile;
 import io.nonet.docker.internal.DockerProvisioner;
 import io.nonet.image.internal.HashicorpReleases;
-import io.nonet.observe.internal.FileErrors;
+import io.nonet.support.internal.FileErrors;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;

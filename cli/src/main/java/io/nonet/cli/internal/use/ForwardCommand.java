@@ -12,7 +12,7 @@ import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
 import io.nonet.jobs.internal.relay.Relay;
 import io.nonet.topology.Agent;
-import io.nonet.topology.internal.NearestWord;
+import io.nonet.support.internal.NearestWord;
 import io.nonet.trial.internal.traffic.Forwarder;
 import io.nonet.trial.internal.traffic.Target;
 import java.io.UncheckedIOException;

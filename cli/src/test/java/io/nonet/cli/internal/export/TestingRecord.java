@@ -13,7 +13,7 @@ import io.nonet.observe.internal.RecordedCommand;
 import io.nonet.topology.Layout;
 import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
-import io.nonet.topology.TopologyBuilder;
+import io.nonet.topology.Topology;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -159,7 +159,7 @@ final class TestingRecord {
         return replay(Topology.builder().layout(Layout.THREE).acl(true).vault(true));
     }
 
-    Replay replay(TopologyBuilder builder) {
+    Replay replay(Topology.Builder builder) {
         Topology topology = builder.subnet(Subnet.parse("10.83.7.0/24")).build();
         return ReplayReader.read(
                 "run",

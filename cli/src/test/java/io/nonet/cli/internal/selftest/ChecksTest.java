@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.cli.internal.selftest.Result.Status;
 import io.nonet.observe.Timeline;
-import io.nonet.topology.VersionFacts;
+import io.nonet.topology.versions.internal.VersionFacts;
 import java.time.Clock;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;

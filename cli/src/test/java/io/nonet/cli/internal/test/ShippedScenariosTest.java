@@ -13,7 +13,6 @@ import io.nonet.junit.internal.ScenarioDescription;
 import io.nonet.topology.Topology;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;

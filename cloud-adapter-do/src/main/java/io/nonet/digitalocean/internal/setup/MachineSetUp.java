@@ -10,7 +10,7 @@ import io.nonet.topology.Agent;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import io.nonet.topology.config.internal.MachineFile;
-import io.nonet.topology.internal.Resources;
+import io.nonet.support.internal.Resources;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.time.Duration;

@@ -6,7 +6,7 @@ import io.nonet.digitalocean.internal.ssh.SshMachine;
 import io.nonet.image.internal.ImageRecipe;
 import io.nonet.topology.Role;
 import io.nonet.topology.config.internal.MachineFile;
-import io.nonet.topology.internal.Resources;
+import io.nonet.support.internal.Resources;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,21 +1,18 @@
 package io.nonet.cluster.internal.validation;
 
+import io.nonet.topology.profiles.internal.AgentProfiles;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
-import io.nonet.topology.TopologyParts;
 import io.nonet.topology.Versions;
-import io.nonet.topology.internal.AgentChange;
 import io.nonet.topology.internal.KeyCheck;
 import io.nonet.topology.internal.TextCheck;
 import io.nonet.topology.internal.TextCheck.Reason;
 import io.nonet.topology.internal.TextCheck.Refusal;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** Has Consul and Nomad validate the files of {@code --like}, on a machine without a network. */
 public final class AgentValidation {
@@ -55,7 +52,7 @@ public final class AgentValidation {
             }
             if (!errors.isEmpty()) {
                 throw new TopologyException(
-                                TopologyParts.of(topology).like().orElseThrow().folder(),
+                                AgentProfiles.of(topology).orElseThrow().folder(),
                                 "settings that the agent accepts",
                                 errors.get(0))
                         .saying(wouldNot + ". Correct it:", errors);
@@ -64,29 +61,7 @@ public final class AgentValidation {
         return warnings;
     }
 
-    /**
-     * Why an agent would not start with the next files, or as the next version. What it says against today's as well is not blamed on new
-     * files.
-     *
-     * @param machine has the program of the next version
-     */
-    public static Optional<String> refusal(Machine machine, Agent agent, AgentChange change) {
-        Topology next = change.to();
-        InstalledAgent program =
-                new InstalledAgent(machine, agent, next.versions().of(agent));
-        List<Refusal> refusals = new ArrayList<>(refusals(program, next));
-        if (!refusals.isEmpty() && !change.changesVersion(agent)) {
-            List<Refusal> today = refusals(program, change.from());
-            refusals.removeIf(one -> today.stream().anyMatch(old -> old.words().equals(one.words())));
-        }
-        return (refusals.isEmpty()
-                        ? new KeyCheck(next, agent, program).refusedValues(next.nodes(agent))
-                        : Optional.of(refusals.stream().map(Refusal::text).collect(Collectors.joining("; "))))
-                .map(words -> agent.title() + " " + program.version() + " would not start with "
-                        + TopologyParts.of(next).like().orElseThrow().folder() + ": " + words);
-    }
-
-    private static List<Refusal> refusals(InstalledAgent program, Topology topology) {
-        return TextCheck.refusals(TopologyParts.of(topology).like().orElseThrow(), program.agent(), program);
+    public static List<Refusal> refusals(InstalledAgent program, Topology topology) {
+        return TextCheck.refusals(AgentProfiles.of(topology).orElseThrow(), program.agent(), program);
     }
 }

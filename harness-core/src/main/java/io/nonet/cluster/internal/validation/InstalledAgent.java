@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The {@code consul} or {@code nomad} program of one version on a machine, used to validate configuration files. */
-record InstalledAgent(Machine machine, Agent agent, String version) implements AgentProgram {
+public record InstalledAgent(Machine machine, Agent agent, String version) implements AgentProgram {
     private static final Duration LIMIT = Duration.ofMinutes(1);
     private static final String FOLDER = "/tmp/validate";
 

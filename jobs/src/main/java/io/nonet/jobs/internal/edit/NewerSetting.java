@@ -1,7 +1,7 @@
 package io.nonet.jobs.internal.edit;
 
-import io.nonet.topology.JobSetting;
-import io.nonet.topology.VersionRange;
+import io.nonet.topology.versions.internal.JobSetting;
+import io.nonet.topology.versions.internal.VersionRange;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.nonet.jobs.internal.edit;
 
 import io.nonet.jobs.internal.edit.NewerSetting.Treatment;
-import io.nonet.topology.VersionRange;
+import io.nonet.topology.versions.internal.VersionRange;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -10,7 +10,6 @@ import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
-import io.nonet.topology.TopologyParts;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -71,7 +70,7 @@ public final class ClusterFit {
 
     /** Finds the cluster. It also names what keeps a job from running on it. */
     public FittedCluster fit(List<AdaptedJob> jobs) {
-        if (TopologyParts.of(base).like().isPresent()) {
+        if (base.like().isPresent()) {
             return onOwnClients(jobs);
         }
         List<GroupRequirements> demands = demands(jobs);
@@ -136,7 +135,7 @@ public final class ClusterFit {
 
     /** Adds only Vault and Connect, if jobs need them and the cluster is not like the user's, and names what keeps a job from running whatever its placement. */
     public static FittedCluster complete(Topology base, List<AdaptedJob> jobs) {
-        Topology topology = TopologyParts.of(base).like().isPresent()
+        Topology topology = base.like().isPresent()
                 ? WithheldValues.giveTo(base, jobs)
                 : withComponents(base, jobs);
         return new FittedCluster(
@@ -153,7 +152,7 @@ public final class ClusterFit {
 
     /** Like {@link #complete}, and also names the groups that the clients do not fit. Leaves aside what only Nomad can tell. */
     public FittedCluster check(List<AdaptedJob> jobs) {
-        if (TopologyParts.of(base).like().isPresent()) {
+        if (base.like().isPresent()) {
             return onOwnClients(jobs);
         }
         List<Obstacle> unmet = new ArrayList<>();

@@ -9,7 +9,7 @@ import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.topology.ClientSettings;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
-import io.nonet.topology.internal.AgentProfiles;
+import io.nonet.topology.profiles.internal.AgentProfiles;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.nonet.jobs.internal.fit;
 
+import io.nonet.topology.profiles.internal.AgentProfiles;
 import io.nonet.jobs.internal.placement.Constraint;
 import io.nonet.jobs.internal.refusals.ClientOffer;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.topology.Topology;
-import io.nonet.topology.TopologyParts;
-import io.nonet.topology.internal.MissingValue;
+import io.nonet.topology.settings.internal.MissingValue;
 import io.nonet.topology.internal.RevealedValues;
 import java.util.List;
 
@@ -38,8 +38,7 @@ final class WithheldValues {
                     jobs.stream().anyMatch(job -> job.file().hcl().contains(value)) || (!isSecret && !about.isEmpty()));
         });
         boolean lacksRegion = base.nomadClients().stream()
-                .anyMatch(client -> MissingValue.isIn(TopologyParts.of(base)
-                        .like()
+                .anyMatch(client -> MissingValue.isIn(AgentProfiles.of(base)
                         .orElseThrow()
                         .withheld(client)
                         .getOrDefault("region", "")));

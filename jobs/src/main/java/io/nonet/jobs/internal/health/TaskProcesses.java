@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.internal.Machine;
-import io.nonet.topology.internal.Resources;
+import io.nonet.support.internal.Resources;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

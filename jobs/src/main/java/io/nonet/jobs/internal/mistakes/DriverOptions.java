@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /**
  * The options that Nomad's task drivers accept in a task's {@code config}, for finding mistakes before a job runs. Only a running client
  * has their schemas, so these are from {@code taskConfigSpec} in the drivers' sources, up to Nomad 2.1.1.
- * {@link io.nonet.topology.JobSetting} knows which came when.
+ * {@link io.nonet.topology.versions.internal.JobSetting} knows which came when.
  *
  * @param types by name; the options of a block follow its name and a dot
  * @param isComplete whether the driver is a part of Nomad. A plugin may have more

@@ -13,9 +13,8 @@ import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Driver;
 import io.nonet.topology.Topology;
-import io.nonet.topology.TopologyParts;
-import io.nonet.topology.VersionFact;
-import io.nonet.topology.VersionFacts;
+import io.nonet.topology.versions.internal.VersionFact;
+import io.nonet.topology.versions.internal.VersionFacts;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -123,7 +122,7 @@ public final class LaterChanges {
     }
 
     private static boolean isLost(VersionFact fact, Topology topology) {
-        return !TopologyParts.of(topology).namesVersion(Agent.NOMAD)
+        return !topology.namesVersion(Agent.NOMAD)
                 && fact.holdsFor(VersionFacts.newestRead(Agent.NOMAD));
     }
 
@@ -142,7 +141,7 @@ public final class LaterChanges {
 
     /** Returns the mistakes with which no client of this topology starts the job, although Nomad accepts it. */
     List<Obstacle> mistakesOn(Topology topology) {
-        boolean isConfigured = TopologyParts.of(topology).like().isPresent()
+        boolean isConfigured = topology.like().isPresent()
                 || topology.configuration().stream().anyMatch(own -> own.agent() == Agent.NOMAD);
         return words(
                 fact -> fact.holdsIn(topology)

@@ -1,6 +1,6 @@
 package io.nonet.jobs.internal.mistakes;
 
-import io.nonet.topology.internal.NearestWord;
+import io.nonet.support.internal.NearestWord;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.nonet.jobs.internal.model;
 
-import io.nonet.topology.VersionFacts;
+import io.nonet.topology.versions.internal.VersionFacts;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.nonet.jobs.internal.model;
 
 import io.nonet.topology.ClientSettings;
-import io.nonet.topology.internal.LinuxCapabilities;
+import io.nonet.topology.names.internal.LinuxCapabilities;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;

@@ -1,6 +1,6 @@
 package io.nonet.jobs.internal.outline;
 
-import io.nonet.topology.internal.HclLexer;
+import io.nonet.topology.settings.internal.HclLexer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -7,7 +7,7 @@ import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.PlacementRules;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
-import io.nonet.topology.internal.WithheldSettings;
+import io.nonet.topology.profiles.internal.WithheldSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

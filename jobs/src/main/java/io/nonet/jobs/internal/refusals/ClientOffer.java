@@ -1,5 +1,6 @@
 package io.nonet.jobs.internal.refusals;
 
+import io.nonet.topology.profiles.internal.AgentProfiles;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.Origin;
@@ -14,11 +15,10 @@ import io.nonet.topology.ClientSettings;
 import io.nonet.topology.Driver;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
-import io.nonet.topology.TopologyParts;
-import io.nonet.topology.internal.AgentSetting;
-import io.nonet.topology.internal.AgentSettings;
+import io.nonet.topology.settings.internal.AgentSetting;
+import io.nonet.topology.settings.internal.AgentSettings;
 import io.nonet.topology.internal.EffectiveSettings;
-import io.nonet.topology.internal.WithheldSettings;
+import io.nonet.topology.profiles.internal.WithheldSettings;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -138,8 +138,7 @@ public final class ClientOffer {
         Optional<String> value = settings.text(key).or(() -> ClientProperties.usual(property));
         if (value.filter(text -> text.startsWith(WithheldSettings.MASK)).isPresent()) {
             // A running cluster no longer has the stated value.
-            Optional<String> stated = Optional.ofNullable(TopologyParts.of(topology)
-                    .like()
+            Optional<String> stated = Optional.ofNullable(AgentProfiles.of(topology)
                     .orElseThrow()
                     .withheld(client)
                     .get(key));
@@ -258,7 +257,7 @@ public final class ClientOffer {
     /** Empty if the files leave the size of the machine open. Nonet may then have chosen one for the jobs. */
     private Optional<Long> offered(Resource resource) {
         OptionalInt total = resource.size().apply(client.client());
-        boolean isStated = TopologyParts.of(topology).like().orElseThrow().profiles().stream()
+        boolean isStated = AgentProfiles.of(topology).orElseThrow().profiles().stream()
                 .flatMap(kind -> kind.nodes().stream())
                 .anyMatch(node -> resource.size().apply(node.client()).equals(total));
         return total.isPresent() && isStated

@@ -1,5 +1,6 @@
 package io.nonet.jobs.internal.refusals;
 
+import io.nonet.topology.profiles.internal.LikeNotes;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.model.GroupBlock;
@@ -13,7 +14,6 @@ import io.nonet.jobs.internal.placement.GroupClaim;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
-import io.nonet.topology.internal.DerivedCluster;
 import io.nonet.topology.internal.EffectiveSettings;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -101,7 +101,7 @@ public final class Refusals {
     private List<Objection> ofServers() {
         List<Objection> found = new ArrayList<>();
         // Nomad takes global in a job for the agent's own region. The cluster has its name as a DNS label.
-        if (!List.of("", "global", topology.region()).contains(DerivedCluster.label(job.region()))) {
+        if (!List.of("", "global", topology.region()).contains(LikeNotes.label(job.region()))) {
             found.add(new Objection(
                     job.origin(),
                     "the job is for the region " + job.region() + ", and their region is " + topology.region()));

@@ -1,7 +1,7 @@
 package io.nonet.jobs.internal.render;
 
-import io.nonet.topology.internal.HclLexer;
-import io.nonet.topology.internal.HclLexer.Dialect;
+import io.nonet.topology.settings.internal.HclLexer;
+import io.nonet.topology.settings.internal.HclLexer.Dialect;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;

@@ -17,7 +17,7 @@ import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.model.TemplateBlock;
 import io.nonet.jobs.internal.template.GoTemplate;
 import io.nonet.topology.config.internal.MachineFile;
-import io.nonet.topology.internal.Resources;
+import io.nonet.support.internal.Resources;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package io.nonet.jobs.internal.template;
 
 import io.nonet.jobs.internal.template.Lexer.Token;
-import io.nonet.topology.VersionRange;
+import io.nonet.topology.versions.internal.VersionRange;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;

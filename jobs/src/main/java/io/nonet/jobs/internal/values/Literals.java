@@ -1,9 +1,9 @@
 package io.nonet.jobs.internal.values;
 
-import io.nonet.topology.internal.HclLexer;
-import io.nonet.topology.internal.HclLexer.Dialect;
-import io.nonet.topology.internal.HclLexer.Kind;
-import io.nonet.topology.internal.HclLexer.Token;
+import io.nonet.topology.settings.internal.HclLexer;
+import io.nonet.topology.settings.internal.HclLexer.Dialect;
+import io.nonet.topology.settings.internal.HclLexer.Kind;
+import io.nonet.topology.settings.internal.HclLexer.Token;
 import java.math.BigDecimal;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.nonet.scenarios.workload.internal;
 
 import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.topology.internal.HclLexer;
-import io.nonet.topology.internal.HclLexer.Dialect;
+import io.nonet.topology.settings.internal.HclLexer;
+import io.nonet.topology.settings.internal.HclLexer.Dialect;
 
 /** Refuses files on which a parser would spend minutes, or all its memory. */
 public final class ParserLimits {

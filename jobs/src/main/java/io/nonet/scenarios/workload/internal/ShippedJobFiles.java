@@ -1,7 +1,7 @@
 package io.nonet.scenarios.workload.internal;
 
 import io.nonet.scenarios.workload.JobFile;
-import io.nonet.topology.internal.Resources;
+import io.nonet.support.internal.Resources;
 
 /** The job files in this artifact. */
 public final class ShippedJobFiles {

@@ -2,7 +2,7 @@ package io.nonet.jobs.internal.edit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.topology.JobSetting;
+import io.nonet.topology.versions.internal.JobSetting;
 import io.nonet.topology.Versions;
 import java.util.List;
 import java.util.Random;

@@ -8,7 +8,7 @@ import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.standin.StandIns;
 import io.nonet.jobs.testing.TestingJob;
 import io.nonet.topology.Agent;
-import io.nonet.topology.JobSetting;
+import io.nonet.topology.versions.internal.JobSetting;
 import io.nonet.topology.Topology;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,6 @@
 package io.nonet.jobs.internal.refusals;
 
+import io.nonet.agentfiles.internal.AgentFilesReader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.jobs.internal.fit.ClusterFit;
@@ -88,9 +89,7 @@ class RefusalsTest {
     @CsvSource({"batch, 1", "service, 0"})
     void aJobNeedsAServerThatSchedulesItsType(String scheduler, int refusals) {
         String server = "server { enabled = true, enabled_schedulers = [\"" + scheduler + "\"] }";
-        Topology topology = Topology.builder()
-                .like("agents", Map.of("server/nomad.d/a.hcl", server, "client/nomad.d/a.hcl", CLIENT))
-                .build();
+        Topology topology = AgentFilesReader.ofTexts("agents", Map.of("server/nomad.d/a.hcl", server, "client/nomad.d/a.hcl", CLIENT), List.of());
 
         assertThat(job(topology, JobNeeds.NONE, "'Count':1").refusals(topology)).hasSize(refusals);
     }
@@ -129,8 +128,7 @@ class RefusalsTest {
 
     @Test
     void aClientThatPretendsAHostNameKeepsTheBehaviourOfItsKind() {
-        Topology topology = Topology.builder()
-                .like(
+        Topology topology = AgentFilesReader.ofTexts(
                         "agents",
                         Map.of(
                                 "server/nomad.d/a.hcl",
@@ -138,8 +136,7 @@ class RefusalsTest {
                                 "a/nomad.d/a.hcl",
                                 CLIENT,
                                 "b/nomad.d/a.hcl",
-                                ("client { enabled = true, node_class = 'b' }\n" + VOLUMES).replace('\'', '"')))
-                .build();
+                                ("client { enabled = true, node_class = 'b' }\n" + VOLUMES).replace('\'', '"')), List.of());
         AdaptedJob job = job(
                 topology,
                 JobNeeds.NONE,
@@ -170,8 +167,7 @@ class RefusalsTest {
     }
 
     private static Topology like(String ofClient) {
-        return Topology.builder()
-                .like(
+        return AgentFilesReader.ofTexts(
                         "agents",
                         Map.of(
                                 "server/nomad.d/a.hcl",
@@ -179,7 +175,7 @@ class RefusalsTest {
                                 "client/nomad.d/a.hcl",
                                 CLIENT,
                                 "client/nomad.d/b.hcl",
-                                ofClient.replace('\'', '"')))
+                                ofClient.replace('\'', '"')), List.of()).toBuilder()
                 .offline(true)
                 .build();
     }

@@ -2,7 +2,7 @@ package io.nonet.reports.model.internal;
 
 import io.nonet.observe.Judged;
 import io.nonet.observe.Verdict;
-import io.nonet.observe.internal.FileErrors;
+import io.nonet.support.internal.FileErrors;
 
 /** A folder of runs, or a file in it, can't be read or written. The message says what to do about it. */
 public final class UnusableFolderException extends RuntimeException implements Judged {

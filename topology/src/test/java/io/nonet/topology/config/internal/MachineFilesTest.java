@@ -14,7 +14,7 @@ import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.Versions;
 import io.nonet.topology.internal.Addresses;
-import io.nonet.topology.pki.SecretsIssuer;
+import io.nonet.topology.pki.internal.SecretsIssuer;
 import io.nonet.topology.pki.internal.ClusterSecrets;
 import java.time.Clock;
 import java.util.List;

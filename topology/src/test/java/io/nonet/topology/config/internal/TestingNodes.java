@@ -1,5 +1,6 @@
 package io.nonet.topology.config.internal;
 
+import io.nonet.topology.internal.NodeRendering;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -9,7 +10,6 @@ import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
 import io.nonet.topology.internal.Addresses;
 import io.nonet.topology.internal.NodeFiles;
-import io.nonet.topology.internal.VerbatimFiles;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.StreamSupport;
@@ -31,7 +31,7 @@ public final class TestingNodes {
     /** The files of a node, with one gossip key, and with {@code secret-of-NAME} for each token. */
     public record Rendered(Topology topology, NodeSpec node) {
         Map<String, NodeFiles.Text> all(String gossipKey) {
-            return VerbatimFiles.asLaunched(topology).render(node, addresses(topology), new NodeFiles.Secrets() {
+            return NodeRendering.render(topology, node, addresses(topology), new NodeFiles.Secrets() {
                 @Override
                 public String gossipKey(Agent agent) {
                     return gossipKey;

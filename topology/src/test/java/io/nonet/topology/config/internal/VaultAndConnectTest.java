@@ -12,7 +12,7 @@ import io.nonet.topology.internal.Addresses;
 import io.nonet.topology.internal.Components;
 import io.nonet.topology.internal.NodeFiles;
 import io.nonet.topology.internal.TokenNames;
-import io.nonet.topology.pki.SecretsIssuer;
+import io.nonet.topology.pki.internal.SecretsIssuer;
 import io.nonet.topology.pki.internal.ClusterSecrets;
 import java.time.Clock;
 import java.time.Duration;

@@ -7,7 +7,7 @@ import io.nonet.jobs.internal.model.ObstacleList;
 import io.nonet.jobs.internal.model.Privileges;
 import io.nonet.jobs.internal.settings.Key;
 import io.nonet.jobs.internal.settings.Settings;
-import io.nonet.observe.internal.FileErrors;
+import io.nonet.support.internal.FileErrors;
 import io.nonet.observe.internal.OutputFile;
 import io.nonet.observe.internal.OutputFormat;
 import io.nonet.pipeline.internal.host.Host;
@@ -18,7 +18,6 @@ import io.nonet.scenarios.workload.JobSource;
 import io.nonet.scenarios.workload.PlannedJob;
 import io.nonet.scenarios.workload.internal.GivenValues;
 import io.nonet.topology.Topology;
-import io.nonet.topology.TopologyParts;
 import io.nonet.topology.file.TopologyFile;
 import io.nonet.trial.internal.run.OldVersions;
 import io.nonet.trial.internal.run.ParsedJobs;
@@ -46,7 +45,7 @@ public record JobCluster(Host host, Settings settings, TopologyChoice choice) {
      * @param when such as {@code with --cluster}
      */
     void requireNoOptions(Topology chosen, String when) {
-        refuse(TopologyParts.of(chosen).like().isPresent() ? List.of(SAVE_TOPOLOGY) : KEYS, when);
+        refuse(chosen.like().isPresent() ? List.of(SAVE_TOPOLOGY) : KEYS, when);
     }
 
     private void refuse(List<Key> keys, String when) {
@@ -62,7 +61,7 @@ public record JobCluster(Host host, Settings settings, TopologyChoice choice) {
         if (!choice.leavesClientsOpen()) {
             requireNoOptions(
                     base,
-                    TopologyParts.of(base).like().isPresent() ? "with --like" : "with a topology file of your own");
+                    base.like().isPresent() ? "with --like" : "with a topology file of your own");
         }
         requireSavable();
     }
@@ -112,7 +111,7 @@ public record JobCluster(Host host, Settings settings, TopologyChoice choice) {
      * @throws JobFileException if only the agents' files allow what a job may do to this computer
      */
     public FittedCluster running(Topology topology, ParsedJobs parsed) {
-        if (TopologyParts.of(topology).like().isPresent() && !settings.isOn(ALLOW_PRIVILEGED)) {
+        if (topology.like().isPresent() && !settings.isOn(ALLOW_PRIVILEGED)) {
             for (AdaptedJob job : parsed.ofAllVersions()) {
                 List<Obstacle> asked = Privileges.askedBy(job.model());
                 if (!asked.isEmpty()) {
@@ -141,7 +140,7 @@ public record JobCluster(Host host, Settings settings, TopologyChoice choice) {
     }
 
     private FittedCluster fitOrComplete(Topology base, List<AdaptedJob> jobs) {
-        return choice.leavesClientsOpen() || TopologyParts.of(base).like().isPresent()
+        return choice.leavesClientsOpen() || base.like().isPresent()
                 ? fit(base, jobs)
                 : ClusterFit.complete(base, jobs);
     }

@@ -1,5 +1,7 @@
 package io.nonet.pipeline.internal.cluster;
 
+import io.nonet.topology.profiles.internal.FolderReader;
+import io.nonet.topology.profiles.internal.AgentProfiles;
 import static io.nonet.pipeline.internal.cluster.TopologyKeys.ACL;
 import static io.nonet.pipeline.internal.cluster.TopologyKeys.ALLOW;
 import static io.nonet.pipeline.internal.cluster.TopologyKeys.BINARIES;
@@ -18,7 +20,6 @@ import static io.nonet.pipeline.internal.cluster.TopologyKeys.OFFLINE;
 import static io.nonet.pipeline.internal.cluster.TopologyKeys.PLAIN_API;
 import static io.nonet.pipeline.internal.cluster.TopologyKeys.VAULT;
 
-import io.nonet.cluster.internal.AgentFolder;
 import io.nonet.cluster.internal.VersionCheck;
 import io.nonet.jobs.internal.settings.InputKeys;
 import io.nonet.jobs.internal.settings.Key;
@@ -34,12 +35,11 @@ import io.nonet.topology.Layout;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.NodeVersion;
 import io.nonet.topology.Topology;
-import io.nonet.topology.TopologyBuilder;
+import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
-import io.nonet.topology.TopologyParts;
 import io.nonet.topology.Versions;
 import io.nonet.topology.file.TopologyFile;
-import io.nonet.topology.internal.AllowList;
+import io.nonet.topology.names.internal.AllowList;
 import io.nonet.topology.internal.LeftOutSettings;
 import io.nonet.topology.internal.LikeSummary;
 import java.nio.file.Files;
@@ -185,7 +185,7 @@ public final class TopologyChoice {
     /** Lists for a dry run what becomes of each setting of the user's agents. Empty without their files. */
     public List<String> listing() {
         return inFile().or(() -> derived)
-                        .flatMap(each -> TopologyParts.of(each).like())
+                        .flatMap(each -> AgentProfiles.of(each))
                         .isPresent()
                 ? LikeSummary.listing(topology())
                 : List.of();
@@ -218,7 +218,7 @@ public final class TopologyChoice {
 
     private List<String> allowed() {
         try {
-            return AllowList.of(settings.texts(ALLOW));
+            return Topology.builder().allow(settings.texts(ALLOW).toArray(String[]::new)).build().allow();
         } catch (TopologyException e) {
             throw ALLOW.wrong("expected " + e.expected() + ", found " + e.found());
         }
@@ -227,7 +227,7 @@ public final class TopologyChoice {
     /** Skips the summary and the validation of the agents' files, for a cluster that runs already. */
     public void passOverAgentsFiles() {
         inFile().or(() -> derived)
-                .flatMap(each -> TopologyParts.of(each).like())
+                .flatMap(each -> AgentProfiles.of(each))
                 .ifPresent(like -> told.add(like.folder()));
     }
 
@@ -309,13 +309,13 @@ public final class TopologyChoice {
         if (settings.isOn(NO_NOMAD) && settings.has(NOMAD)) {
             throw NOMAD.wrong("expected without --no-nomad");
         }
-        TopologyBuilder builder = inFile.toBuilder()
+        Topology.Builder builder = inFile.toBuilder()
                 .consul(inFile.hasConsul() && !settings.isOn(NO_CONSUL))
                 .nomad(inFile.hasNomad() && !settings.isOn(NO_NOMAD));
-        if (settings.isOn(NO_NOMAD) && TopologyParts.of(inFile).like().isPresent()) {
+        if (settings.isOn(NO_NOMAD) && inFile.like().isPresent()) {
             builder.vault(false);
         }
-        if (settings.isOn(NO_CONSUL) && TopologyParts.of(inFile).like().isPresent()) {
+        if (settings.isOn(NO_CONSUL) && inFile.like().isPresent()) {
             builder.connect(false);
         }
         return usable(withOptions(layout.map(builder::layout).orElse(builder).build()));
@@ -329,7 +329,7 @@ public final class TopologyChoice {
                         named -> InputFile.asSaved(found.path().resolveSibling(named))))
                 .orElse(List.of());
         TopologyChoice other = new TopologyChoice(host.silent(), settings, Optional.empty());
-        other.derived = Optional.of(AgentFolder.read(folder, name, likeVars(values)));
+        other.derived = Optional.of(FolderReader.installed().read(folder, name, likeVars(values)));
         other.file = file.map(found -> new ReadFile(
                 found.path(),
                 found.name(),
@@ -406,7 +406,7 @@ public final class TopologyChoice {
 
     /** To name the default version would choose it, and the newer syntax of a job or of an agent's file would be refused. */
     private boolean mayName(Agent agent, Topology launched) {
-        return (agent != Agent.NOMAD && TopologyParts.of(launched).like().isEmpty())
+        return (agent != Agent.NOMAD && launched.like().isEmpty())
                 || chooses(agent)
                 || !versions(agent, launched).equals(List.of(Versions.DEFAULT.of(agent)));
     }
@@ -426,7 +426,7 @@ public final class TopologyChoice {
             if (settings.has(LIKE_VAR)
                     && file.map(ReadFile::topology)
                             .or(() -> derived)
-                            .flatMap(each -> TopologyParts.of(each).like())
+                            .flatMap(each -> AgentProfiles.of(each))
                             .isEmpty()) {
                 throw LIKE_VAR.wrong("expected with --like");
             }
@@ -441,7 +441,7 @@ public final class TopologyChoice {
     /** @param inFile values for templates, over which those of the options win */
     private Optional<Topology> derive(List<String> inFile) {
         return settings.path(LIKE)
-                .map(folder -> AgentFolder.read(host.folder().resolve(folder), folder.toString(), likeVars(inFile)));
+                .map(folder -> FolderReader.installed().read(host.folder().resolve(folder), folder.toString(), likeVars(inFile)));
     }
 
     private List<String> likeVars(List<String> inFile) {
@@ -486,7 +486,7 @@ public final class TopologyChoice {
                 text,
                 files,
                 like -> derived.or(() ->
-                        like.map(named -> AgentFolder.read(path.resolveSibling(named), named, likeVars(values)))));
+                        like.map(named -> FolderReader.installed().read(path.resolveSibling(named), named, likeVars(values)))));
         return new ReadFile(path, name, topology, keys, isNamed && !keys.contains("jobs"));
     }
 
@@ -608,8 +608,8 @@ public final class TopologyChoice {
 
     private Topology usable(Topology topology) {
         VersionCheck.requireUsable(topology);
-        if (TopologyParts.of(topology).like().isPresent()
-                && told.add(TopologyParts.of(topology).like().get().folder())) {
+        if (topology.like().isPresent()
+                && told.add(AgentProfiles.of(topology).get().folder())) {
             LikeSummary.brief(topology).forEach(line -> host.say("nonet: " + line));
             host.validate(topology);
         }

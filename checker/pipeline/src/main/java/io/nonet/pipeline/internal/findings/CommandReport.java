@@ -5,7 +5,7 @@ import io.nonet.observe.Observation;
 import io.nonet.observe.RunFolder;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.Verdict;
-import io.nonet.observe.internal.FileErrors;
+import io.nonet.support.internal.FileErrors;
 import io.nonet.observe.internal.OutputFile;
 import io.nonet.observe.internal.RunFile;
 import io.nonet.observe.internal.RunFileException;

@@ -1,8 +1,8 @@
 package io.nonet.pipeline.internal.findings;
 
-import io.nonet.topology.internal.HclLexer;
-import io.nonet.topology.internal.HclLexer.Dialect;
-import io.nonet.topology.internal.HclLexer.Token;
+import io.nonet.topology.settings.internal.HclLexer;
+import io.nonet.topology.settings.internal.HclLexer.Dialect;
+import io.nonet.topology.settings.internal.HclLexer.Token;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.nonet.pipeline.internal.findings;
 
 import io.nonet.observe.RunFolder;
-import io.nonet.observe.internal.FileErrors;
+import io.nonet.support.internal.FileErrors;
 import io.nonet.observe.internal.OutputFile;
 import io.nonet.observe.internal.SummaryFile;
 import io.nonet.pipeline.internal.host.Host;

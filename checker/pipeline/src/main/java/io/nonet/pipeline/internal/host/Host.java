@@ -5,7 +5,6 @@ import io.nonet.docker.internal.DockerProvisioner;
 import io.nonet.image.internal.ImageRecipe;
 import io.nonet.image.internal.Scripts;
 import io.nonet.topology.Topology;
-import io.nonet.topology.TopologyParts;
 import java.io.File;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -69,7 +68,7 @@ public record Host(
 
     /** Has the agents' programs check the files of {@code --like}, once. Without their image, as in a first dry run, it says that they have not. */
     public void validate(Topology topology) {
-        if (TopologyParts.of(topology).like().isEmpty()) {
+        if (topology.like().isEmpty()) {
             return;
         }
         try {

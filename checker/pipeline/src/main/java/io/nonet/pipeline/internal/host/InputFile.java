@@ -1,7 +1,7 @@
 package io.nonet.pipeline.internal.host;
 
-import io.nonet.observe.internal.FileErrors;
-import io.nonet.topology.internal.Utf8;
+import io.nonet.support.internal.FileErrors;
+import io.nonet.support.internal.Utf8;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

@@ -10,7 +10,7 @@ import io.nonet.pipeline.internal.repository.Accepted;
 import io.nonet.pipeline.internal.repository.JobSearch;
 import io.nonet.pipeline.internal.repository.Reasons;
 import io.nonet.pipeline.internal.repository.YamlText;
-import io.nonet.topology.internal.VersionNumber;
+import io.nonet.topology.names.internal.VersionNumber;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.Phrases;
 import java.util.ArrayList;

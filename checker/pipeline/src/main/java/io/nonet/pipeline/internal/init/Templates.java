@@ -13,7 +13,7 @@ import io.nonet.pipeline.internal.repository.JobSearch;
 import io.nonet.pipeline.internal.repository.TemplateInputs;
 import io.nonet.pipeline.internal.terraform.ModuleExcerpt;
 import io.nonet.pipeline.internal.terraform.TerraformCode;
-import io.nonet.topology.internal.HclText;
+import io.nonet.topology.settings.internal.HclText;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;

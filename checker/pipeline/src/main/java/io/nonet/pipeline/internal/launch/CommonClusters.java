@@ -7,7 +7,6 @@ import io.nonet.topology.ClientSettings;
 import io.nonet.topology.Driver;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
-import io.nonet.topology.TopologyParts;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -50,8 +49,8 @@ final class CommonClusters {
     private static boolean fit(Topology first, Topology second) {
         Map<String, List<Object>> volumes = volumes(first);
         return rest(first).equals(rest(second))
-                && TopologyParts.of(first).namesVersion(Agent.NOMAD)
-                        == TopologyParts.of(second).namesVersion(Agent.NOMAD)
+                && first.namesVersion(Agent.NOMAD)
+                        == second.namesVersion(Agent.NOMAD)
                 && volumes.size() + volumes(second).size() <= MOST_ENTRIES
                 && volumes(second).entrySet().stream()
                         .allMatch(volume -> volumes.getOrDefault(volume.getKey(), volume.getValue())

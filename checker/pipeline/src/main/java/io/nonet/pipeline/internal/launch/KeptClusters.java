@@ -7,7 +7,6 @@ import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobNeeds;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
-import io.nonet.topology.TopologyParts;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,8 +80,8 @@ final class KeptClusters {
     /** A job's verdict depends on whether the version of its cluster was named. */
     private static boolean fits(ReusableCluster cluster, Topology shape) {
         return cluster.topology().equals(shape)
-                && TopologyParts.of(cluster.topology()).namesVersion(Agent.NOMAD)
-                        == TopologyParts.of(shape).namesVersion(Agent.NOMAD);
+                && cluster.topology().namesVersion(Agent.NOMAD)
+                        == shape.namesVersion(Agent.NOMAD);
     }
 
     void removeAll() {

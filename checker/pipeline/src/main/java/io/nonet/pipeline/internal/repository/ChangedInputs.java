@@ -1,6 +1,6 @@
 package io.nonet.pipeline.internal.repository;
 
-import io.nonet.cluster.internal.AgentFolder;
+import io.nonet.topology.profiles.internal.FolderReader;
 import io.nonet.jobs.internal.outline.FileScope;
 import io.nonet.jobs.internal.outline.ReadFiles;
 import io.nonet.jobs.internal.render.Recipe;
@@ -58,7 +58,7 @@ final class ChangedInputs {
                 },
                 like -> like.map(named -> {
                     configuration.accept(folder.resolve(named));
-                    return AgentFolder.read(folder.resolve(named), named, TopologyFile.likeVars("", text, any -> "{}"));
+                    return FolderReader.installed().read(folder.resolve(named), named, TopologyFile.likeVars("", text, any -> "{}"));
                 }));
     }
 

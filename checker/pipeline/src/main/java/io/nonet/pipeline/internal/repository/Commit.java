@@ -1,6 +1,6 @@
 package io.nonet.pipeline.internal.repository;
 
-import io.nonet.topology.internal.Utf8;
+import io.nonet.support.internal.Utf8;
 import io.nonet.trial.internal.git.Git;
 import java.nio.file.Path;
 import java.util.Collections;

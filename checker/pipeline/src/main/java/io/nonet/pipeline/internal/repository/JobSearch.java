@@ -1,6 +1,6 @@
 package io.nonet.pipeline.internal.repository;
 
-import io.nonet.observe.internal.FileErrors;
+import io.nonet.support.internal.FileErrors;
 import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
 import io.nonet.pipeline.internal.host.Sources;
 import java.io.IOException;

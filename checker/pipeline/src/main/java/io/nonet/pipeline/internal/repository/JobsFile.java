@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.nonet.jobs.internal.settings.Key;
 import io.nonet.jobs.internal.settings.Settings;
-import io.nonet.observe.internal.FileErrors;
+import io.nonet.support.internal.FileErrors;
 import io.nonet.pipeline.internal.host.InputFile;
 import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
 import io.nonet.pipeline.internal.repository.JobsReader.Block;

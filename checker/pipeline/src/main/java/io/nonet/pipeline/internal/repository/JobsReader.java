@@ -9,7 +9,7 @@ import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.file.internal.YamlReader;
 import io.nonet.topology.file.internal.YamlReader.Value;
-import io.nonet.topology.internal.NearestWord;
+import io.nonet.support.internal.NearestWord;
 import io.nonet.trial.internal.finding.FindingType;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.nonet.pipeline.internal.repository;
 
 import io.nonet.cluster.internal.ShutdownHook;
 import io.nonet.jobs.internal.render.Recipe;
-import io.nonet.observe.internal.FileErrors;
+import io.nonet.support.internal.FileErrors;
 import io.nonet.pipeline.internal.host.Sources;
 import io.nonet.pipeline.internal.host.UserShell;
 import io.nonet.pipeline.internal.terraform.ModuleExcerpt;

@@ -1,7 +1,7 @@
 package io.nonet.pipeline.internal.repository;
 
 import io.nonet.pipeline.internal.host.Sources;
-import io.nonet.topology.internal.HclText;
+import io.nonet.topology.settings.internal.HclText;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;

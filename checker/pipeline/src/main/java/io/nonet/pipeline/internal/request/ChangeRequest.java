@@ -6,9 +6,8 @@ import io.nonet.pipeline.internal.cluster.TopologyChoice;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
-import io.nonet.topology.TopologyParts;
-import io.nonet.topology.internal.AgentChange;
-import io.nonet.topology.internal.FolderMessages;
+import io.nonet.trial.internal.rollout.AgentChange;
+import io.nonet.agentfiles.internal.derive.FolderMessages;
 import io.nonet.trial.internal.change.PlannedChange;
 import java.nio.file.Path;
 import java.util.List;
@@ -60,7 +59,7 @@ public record ChangeRequest(Path folder, Settings settings) {
         if (folders.size() > 1) {
             throw TO.wrong("expected one folder, or versions such as nomad=1.6.3, found " + String.join(", ", folders));
         }
-        if (!folders.isEmpty() && TopologyParts.of(today).like().isEmpty()) {
+        if (!folders.isEmpty() && today.like().isEmpty()) {
             throw TO.wrong(
                     "expected with --like, which names the files of today. For an upgrade, write nomad=VERSION or consul=VERSION");
         }

@@ -1,11 +1,11 @@
 package io.nonet.pipeline.internal.terraform;
 
 import io.nonet.pipeline.internal.host.Sources;
-import io.nonet.topology.internal.HclText;
-import io.nonet.topology.internal.template.TemplateUse;
-import io.nonet.topology.internal.template.TerraformModule;
-import io.nonet.topology.internal.template.TerraformModules;
-import io.nonet.topology.internal.template.TerraformModules.Caller;
+import io.nonet.topology.settings.internal.HclText;
+import io.nonet.agentfiles.internal.template.TemplateUse;
+import io.nonet.agentfiles.internal.template.TerraformModule;
+import io.nonet.agentfiles.internal.template.TerraformModules;
+import io.nonet.agentfiles.internal.template.TerraformModules.Caller;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.pipeline.internal.host.Sources;
 import io.nonet.pipeline.internal.terraform.TerraformCode.Call;
-import io.nonet.topology.internal.HclText;
+import io.nonet.topology.settings.internal.HclText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,8 +6,8 @@ import io.nonet.cluster.MachineException;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.topology.NodeSpec;
-import io.nonet.topology.internal.AgentChange.Difference;
-import io.nonet.topology.internal.ApiProxy;
+import io.nonet.trial.internal.rollout.AgentDifference;
+import io.nonet.trial.internal.rollout.ApiProxy;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeFormatter;
@@ -54,7 +54,7 @@ public final class AgentErrors {
     }
 
     /** A line for each of the most telling new ones. Restarts bring many others, so without an upgrade it must speak of a changed setting. */
-    public List<String> since(Instant begin, List<Difference> made) {
+    public List<String> since(Instant begin, List<AgentDifference> made) {
         boolean isUpgrade = made.stream().anyMatch(one -> one.key().isEmpty());
         Map<String, List<Logged>> byKind = read(begin)
                 .filter(one -> !usual.contains(one.kind()))

@@ -1,12 +1,12 @@
 package io.nonet.trial.internal.change;
 
-import io.nonet.cluster.AgentRollout;
+import io.nonet.trial.internal.rollout.AgentRollout;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
-import io.nonet.topology.internal.AgentChange.Difference;
-import io.nonet.topology.internal.VerbatimFiles;
+import io.nonet.trial.internal.rollout.AgentDifference;
+import io.nonet.trial.internal.rollout.VerbatimFiles;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -19,10 +19,10 @@ import java.util.Optional;
  * @param isUsed a script that succeeds if the agent follows the setting
  * @param instead what the agent does if not, and what to do
  */
-public record KeptOnDisk(Difference change, List<NodeSpec> nodes, String isUsed, String instead) {
+public record KeptOnDisk(AgentDifference change, List<NodeSpec> nodes, String isUsed, String instead) {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
-    public static Optional<KeptOnDisk> of(VerbatimFiles today, VerbatimFiles next, Difference change) {
+    public static Optional<KeptOnDisk> of(VerbatimFiles today, VerbatimFiles next, AgentDifference change) {
         Agent agent = change.agent();
         List<NodeSpec> servers = today.topology().nodes(agent.servers());
         if (change.key().endsWith("raft_logstore.backend") && change.value().equals("\"wal\"")) {

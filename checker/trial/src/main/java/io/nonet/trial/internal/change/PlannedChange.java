@@ -1,17 +1,16 @@
 package io.nonet.trial.internal.change;
 
+import io.nonet.trial.internal.rollout.ChangeValidation;
 import io.nonet.cluster.Snapshots;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.VersionCheck;
-import io.nonet.cluster.internal.validation.AgentValidation;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.refusals.Refusals;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.topology.NodeSpec;
-import io.nonet.topology.TopologyParts;
-import io.nonet.topology.internal.AgentChange;
-import io.nonet.topology.internal.AgentChange.Difference;
+import io.nonet.trial.internal.rollout.AgentChange;
+import io.nonet.trial.internal.rollout.AgentDifference;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -53,7 +52,7 @@ public record PlannedChange(AgentChange agents, Optional<Path> snapshot, Optiona
     public List<String> differences(boolean areRehearsed) {
         return agents.differences().stream()
                 .filter(one -> one.isRehearsed() == areRehearsed)
-                .map(Difference::words)
+                .map(AgentDifference::words)
                 .distinct()
                 .toList();
     }
@@ -76,7 +75,7 @@ public record PlannedChange(AgentChange agents, Optional<Path> snapshot, Optiona
 
     /** Words if a job would no longer find what it has in a host volume. The nodes keep Nonet's folders, so no run shows that. */
     public Optional<String> movedVolumes(List<AdaptedJob> jobs) {
-        if (TopologyParts.of(agents.from()).like().isEmpty()) {
+        if (agents.from().like().isEmpty()) {
             return Optional.empty();
         }
         Set<String> lines = new LinkedHashSet<>();
@@ -114,8 +113,8 @@ public record PlannedChange(AgentChange agents, Optional<Path> snapshot, Optiona
      */
     public Optional<String> refusal(Machine machine) {
         List<String> refusals = agents.to().agents().stream()
-                .filter(any -> TopologyParts.of(agents.to()).like().isPresent())
-                .flatMap(agent -> AgentValidation.refusal(machine, agent, agents).stream())
+                .filter(any -> agents.to().like().isPresent())
+                .flatMap(agent -> ChangeValidation.refusal(machine, agent, agents).stream())
                 .toList();
         return refusals.isEmpty() ? unreadable : Optional.of(refusals.stream().collect(Collectors.joining("\n")));
     }

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.internal.GoDuration;
 import io.nonet.cluster.Cluster;
 import io.nonet.topology.Agent;
-import io.nonet.topology.internal.AgentChange.Difference;
+import io.nonet.trial.internal.rollout.AgentDifference;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -12,10 +12,10 @@ import java.util.Optional;
  * A changed setting that Nomad's or Consul's servers read only when a new cluster starts. {@code nonet rehearse} reports that it has no
  * effect. From then on it is part of their state, which only a command changes.
  */
-public record StoredSetting(Cluster cluster, Difference change) {
+public record StoredSetting(Cluster cluster, AgentDifference change) {
     private static final String SCHEDULER = "server.default_scheduler_config.";
 
-    public static Optional<StoredSetting> of(Cluster cluster, Difference change) {
+    public static Optional<StoredSetting> of(Cluster cluster, AgentDifference change) {
         boolean isStored = change.isRehearsed()
                 && (change.key().startsWith(SCHEDULER) || change.key().startsWith("autopilot."));
         return isStored ? Optional.of(new StoredSetting(cluster, change)) : Optional.empty();

@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.change;
 
-import io.nonet.topology.internal.AgentChange.Difference;
+import io.nonet.trial.internal.rollout.AgentDifference;
 import io.nonet.trial.internal.round.Phrases;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -72,7 +72,7 @@ public final class Suspects {
             return words.matcher(failure).find();
         }
 
-        boolean fits(Difference change) {
+        boolean fits(AgentDifference change) {
             return keys.matcher(change.key()).matches();
         }
     }
@@ -84,16 +84,16 @@ public final class Suspects {
      *
      * @param made those that some agent had got by then
      */
-    public static String of(String failure, List<Difference> made) {
+    public static String of(String failure, List<AgentDifference> made) {
         String text = failure.toLowerCase(Locale.ROOT);
-        Predicate<Difference> isNamed = one -> !one.key().isEmpty() && names(text, one.key());
-        Predicate<Difference> doesMoreThanReport =
+        Predicate<AgentDifference> isNamed = one -> !one.key().isEmpty() && names(text, one.key());
+        Predicate<AgentDifference> doesMoreThanReport =
                 one -> !ONLY_REPORTS.matcher(one.key()).matches();
-        List<Difference> guilty = Stream.of(
+        List<AgentDifference> guilty = Stream.of(
                         Stream.of(isNamed),
                         SIGNS.stream()
                                 .filter(sign -> sign.isIn(failure))
-                                .<Predicate<Difference>>map(sign -> sign::fits),
+                                .<Predicate<AgentDifference>>map(sign -> sign::fits),
                         Stream.of(doesMoreThanReport))
                 .flatMap(ways -> ways)
                 .map(isGuilty -> made.stream().filter(isGuilty).toList())
@@ -117,9 +117,9 @@ public final class Suspects {
     }
 
     /** The same change in several files is told once, with the place in each. */
-    private static List<String> withAllPlaces(List<Difference> differences) {
+    private static List<String> withAllPlaces(List<AgentDifference> differences) {
         Map<String, Set<String>> places = new LinkedHashMap<>();
-        for (Difference one : differences) {
+        for (AgentDifference one : differences) {
             Matcher placed = PLACED.matcher(one.words());
             boolean hasPlace = placed.matches();
             Set<String> own =
@@ -135,7 +135,7 @@ public final class Suspects {
     }
 
     /** Whether a failure has the mark of a changed setting, which a busy host would not leave. */
-    public static boolean isEvident(String failure, List<Difference> made) {
+    public static boolean isEvident(String failure, List<AgentDifference> made) {
         return failure.contains(" has no effect: ")
                 || SIGNS.stream()
                         .anyMatch(sign -> !sign.equals(GOSSIP)
@@ -144,12 +144,12 @@ public final class Suspects {
     }
 
     /** Whether agents have lost each other, though the change has nothing to do with how they meet. */
-    public static boolean isUnrelated(String failure, List<Difference> made) {
+    public static boolean isUnrelated(String failure, List<AgentDifference> made) {
         return GOSSIP.isIn(failure) && made.stream().noneMatch(GOSSIP::fits);
     }
 
     /** How much an error tells of a change; the lower, the more. Empty if it tells nothing. */
-    static OptionalInt rankOf(String error, List<Difference> made) {
+    static OptionalInt rankOf(String error, List<AgentDifference> made) {
         return IntStream.range(0, SIGNS.size())
                 .filter(i -> SIGNS.get(i).isIn(error) && made.stream().anyMatch(SIGNS.get(i)::fits))
                 .findFirst();

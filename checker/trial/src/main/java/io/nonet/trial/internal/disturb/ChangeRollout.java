@@ -7,9 +7,8 @@ import io.nonet.cluster.internal.Machine;
 import io.nonet.operator.Operator;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
-import io.nonet.topology.TopologyParts;
-import io.nonet.topology.internal.AgentChange.Difference;
-import io.nonet.topology.internal.UpgradeRules;
+import io.nonet.trial.internal.rollout.AgentDifference;
+import io.nonet.topology.versions.internal.UpgradeRules;
 import io.nonet.trial.internal.change.KeptOnDisk;
 import io.nonet.trial.internal.change.StoredSetting;
 import io.nonet.trial.internal.change.Suspects;
@@ -141,7 +140,7 @@ record ChangeRollout(Rehearsal rehearsal) implements DisturbanceAction {
                     .prepare(rehearsal.next.topology(), line -> context.story.step(line, () -> {}));
             steps.run("save a snapshot", () -> Operator.on(cluster).saveSnapshot(rehearsal.backup()));
         }
-        if (TopologyParts.of(rehearsal.next.topology()).like().isPresent()) {
+        if (rehearsal.next.topology().like().isPresent()) {
             steps.take("validate the files with the next versions", () -> validate(cluster));
         }
         rehearsal.agents.aimAt(rehearsal.next);
@@ -182,7 +181,7 @@ record ChangeRollout(Rehearsal rehearsal) implements DisturbanceAction {
         List<Rehearsal.Changed> refusing = changed.stream()
                 .filter(one -> one.agent() == Agent.CONSUL && rehearsal.state.refusesWrite(one.node()))
                 .toList();
-        List<Difference> made = rehearsal.madeOn(refusing.isEmpty() ? changed : refusing);
+        List<AgentDifference> made = rehearsal.madeOn(refusing.isEmpty() ? changed : refusing);
         lines.addAll(rehearsal.errors.since(begin, made));
         rehearsal
                 .lookups

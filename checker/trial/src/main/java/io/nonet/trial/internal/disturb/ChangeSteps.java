@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.disturb;
 
 import io.nonet.client.nomad.NodeStub;
-import io.nonet.cluster.AgentRollout;
+import io.nonet.trial.internal.rollout.AgentRollout;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.NotReadyException;
 import io.nonet.cluster.Readiness;

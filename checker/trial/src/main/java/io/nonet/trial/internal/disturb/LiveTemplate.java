@@ -10,7 +10,7 @@ import io.nonet.jobs.internal.vault.Engines.Secret;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.internal.Task;
 import io.nonet.topology.Agent;
-import io.nonet.topology.VersionFacts;
+import io.nonet.topology.versions.internal.VersionFacts;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.round.Group;
 import java.util.ArrayList;

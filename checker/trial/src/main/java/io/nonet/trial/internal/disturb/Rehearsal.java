@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.disturb;
 
-import io.nonet.cluster.AgentRollout;
+import io.nonet.trial.internal.rollout.AgentRollout;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.NotReadyException;
 import io.nonet.cluster.Snapshots;
@@ -9,8 +9,8 @@ import io.nonet.operator.Operator;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
-import io.nonet.topology.internal.AgentChange.Difference;
-import io.nonet.topology.internal.VerbatimFiles;
+import io.nonet.trial.internal.rollout.AgentDifference;
+import io.nonet.trial.internal.rollout.VerbatimFiles;
 import io.nonet.trial.internal.change.AgentErrors;
 import io.nonet.trial.internal.change.FailingTime;
 import io.nonet.trial.internal.change.Lookups;
@@ -62,7 +62,7 @@ public final class Rehearsal implements AutoCloseable {
 
     Optional<JobObservation.StepFailed> failureOfWayBack = Optional.empty();
 
-    private final List<Difference> made;
+    private final List<AgentDifference> made;
     private final Story story;
     private Optional<TemporaryFolder> backup = Optional.empty();
 
@@ -105,7 +105,7 @@ public final class Rehearsal implements AutoCloseable {
     public Rehearsal(Cluster cluster, PlannedChange change, List<AdaptedJob> jobs) {
         this.change = change;
         this.made = change.agents().differences().stream()
-                .filter(Difference::isRehearsed)
+                .filter(AgentDifference::isRehearsed)
                 .toList();
         List<VerbatimFiles> files = change.agents().filesOn(cluster.topology());
         this.today = files.get(0);
@@ -166,15 +166,15 @@ public final class Rehearsal implements AutoCloseable {
     }
 
     /** The differences that the cluster gets. */
-    List<Difference> made() {
+    List<AgentDifference> made() {
         return made;
     }
 
     /** The differences that these agents have got, in their order. */
-    List<Difference> madeOn(List<Changed> some) {
+    List<AgentDifference> madeOn(List<Changed> some) {
         return some.stream()
                 .flatMap(one -> change.agents().differences(today.topology(), one.node(), one.agent()).stream())
-                .filter(Difference::isRehearsed)
+                .filter(AgentDifference::isRehearsed)
                 .distinct()
                 .toList();
     }

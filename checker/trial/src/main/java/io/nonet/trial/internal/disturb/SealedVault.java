@@ -54,7 +54,7 @@ final class SealedVault {
                 });
     }
 
-    /** Whether Nomad has killed new instances: see {@link io.nonet.topology.VersionFacts#FAILED_LOGIN_KILLS}. */
+    /** Whether Nomad has killed new instances: see {@link io.nonet.topology.versions.internal.VersionFacts#FAILED_LOGIN_KILLS}. */
     static boolean wereKilled(List<Allocation> allocations, Set<String> old) {
         return allocations.stream()
                 .filter(one -> !old.contains(one.id()))

@@ -12,8 +12,7 @@ import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Port;
 import io.nonet.topology.Topology;
-import io.nonet.topology.TopologyParts;
-import io.nonet.topology.VersionFacts;
+import io.nonet.topology.versions.internal.VersionFacts;
 import io.nonet.topology.config.internal.MachineFile;
 import io.nonet.topology.internal.EffectiveSettings;
 import io.nonet.trial.internal.jobs.TrialJobs;
@@ -124,7 +123,7 @@ public final class ShortTimers implements AutoCloseable {
         // A later block template replaces an earlier one as a whole.
         return new MachineFile(
                 SETTINGS,
-                TopologyParts.of(topology).like().isPresent()
+                topology.like().isPresent()
                         ? EffectiveSettings.fromUser(topology, client, Agent.NOMAD)
                                 .blockWith("client.template", settings)
                         : settings,

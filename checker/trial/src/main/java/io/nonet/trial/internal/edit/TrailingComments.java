@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.edit;
 
 import io.nonet.jobs.internal.edit.Statement;
-import io.nonet.topology.internal.HclLexer;
+import io.nonet.topology.settings.internal.HclLexer;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -3,7 +3,7 @@ package io.nonet.trial.internal.git;
 import io.nonet.jobs.internal.outline.OwnBuilds;
 import io.nonet.jobs.internal.outline.ReadFiles;
 import io.nonet.jobs.internal.outline.Reading;
-import io.nonet.observe.internal.FileErrors;
+import io.nonet.support.internal.FileErrors;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.JobSource;

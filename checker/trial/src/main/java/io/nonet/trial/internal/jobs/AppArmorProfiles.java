@@ -10,7 +10,7 @@ import io.nonet.jobs.internal.model.EventType;
 import io.nonet.junit.Story;
 import io.nonet.observe.internal.Notes;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.topology.internal.Resources;
+import io.nonet.support.internal.Resources;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

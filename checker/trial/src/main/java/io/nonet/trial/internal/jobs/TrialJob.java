@@ -28,8 +28,7 @@ import io.nonet.scenarios.workload.internal.JobTimes;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
-import io.nonet.topology.TopologyParts;
-import io.nonet.topology.VersionFacts;
+import io.nonet.topology.versions.internal.VersionFacts;
 import io.nonet.trial.internal.round.ClientTimes;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Phrases;
@@ -93,7 +92,7 @@ public final class TrialJob {
                         Placement.scheduler(cluster.topology())))
                 .filter(group -> group.count() > 0)
                 .map(group -> group.on(times(cluster, timers, group)))
-                .map(group -> TopologyParts.of(cluster.topology()).namesVersion(Agent.NOMAD)
+                .map(group -> cluster.topology().namesVersion(Agent.NOMAD)
                         ? group
                         : group.onAssumedVersion(LostBehaviour.of(file.hcl(), model, group.block())))
                 .toList();

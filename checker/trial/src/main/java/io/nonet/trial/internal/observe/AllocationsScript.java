@@ -2,7 +2,7 @@ package io.nonet.trial.internal.observe;
 
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.internal.Machine;
-import io.nonet.topology.internal.Resources;
+import io.nonet.support.internal.Resources;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

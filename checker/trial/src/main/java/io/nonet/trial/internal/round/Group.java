@@ -17,7 +17,7 @@ import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.placement.Placement;
 import io.nonet.scenarios.workload.AllocationHealth;
 import io.nonet.topology.Topology;
-import io.nonet.topology.VersionFacts;
+import io.nonet.topology.versions.internal.VersionFacts;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;

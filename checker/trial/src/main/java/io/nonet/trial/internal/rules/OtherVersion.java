@@ -11,8 +11,8 @@ import static io.nonet.trial.internal.round.DisturbanceEffect.HITS_CLIENT;
 
 import io.nonet.jobs.internal.model.EventType;
 import io.nonet.jobs.internal.model.ServiceBlock;
-import io.nonet.topology.VersionFact;
-import io.nonet.topology.VersionFacts;
+import io.nonet.topology.versions.internal.VersionFact;
+import io.nonet.topology.versions.internal.VersionFacts;
 import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.facts.TaskEvent;
 import io.nonet.trial.internal.round.Group;

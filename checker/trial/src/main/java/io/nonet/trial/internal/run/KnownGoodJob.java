@@ -15,7 +15,7 @@ import io.nonet.scenarios.workload.VaultNeeds;
 import io.nonet.scenarios.workload.internal.ShippedJobFiles;
 import io.nonet.topology.Driver;
 import io.nonet.topology.Topology;
-import io.nonet.topology.VersionFacts;
+import io.nonet.topology.versions.internal.VersionFacts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

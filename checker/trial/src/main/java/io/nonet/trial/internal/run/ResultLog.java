@@ -9,7 +9,7 @@ import io.nonet.observe.Observation.RunStarted;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.Notes;
 import io.nonet.scenarios.trial.Disturbance;
-import io.nonet.topology.Release;
+import io.nonet.topology.versions.internal.Release;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.disturb.DisturbanceAction;
 import io.nonet.trial.internal.facts.Tolerance;

@@ -12,7 +12,7 @@ import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.relay.Dialer;
 import io.nonet.jobs.internal.relay.Relay;
 import io.nonet.scenarios.workload.Polling;
-import io.nonet.topology.internal.Resources;
+import io.nonet.support.internal.Resources;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.ServiceProbe;

@@ -3,7 +3,7 @@ package io.nonet.trial.internal.change;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.topology.Agent;
-import io.nonet.topology.internal.AgentChange.Difference;
+import io.nonet.trial.internal.rollout.AgentDifference;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SuspectsTest {
-    private static final List<Difference> MANY = changes(
+    private static final List<AgentDifference> MANY = changes(
             "telemetry.disable_hostname",
             "limits.rpc_rate",
             "limits.kv_max_value_size",
@@ -20,9 +20,9 @@ class SuspectsTest {
             "data_dir",
             "client.meta.tier");
 
-    private static List<Difference> changes(String... keys) {
+    private static List<AgentDifference> changes(String... keys) {
         return Stream.of(keys)
-                .map(key -> new Difference(Agent.CONSUL, key, "", key, true))
+                .map(key -> new AgentDifference(Agent.CONSUL, key, "", key, true))
                 .toList();
     }
 
@@ -38,13 +38,13 @@ class SuspectsTest {
     void anErrorNamesItsSettingAlone(String error, String key) {
         String words = Suspects.of(error, MANY);
 
-        assertThat(MANY.stream().map(Difference::key).filter(words::contains)).containsExactly(key);
+        assertThat(MANY.stream().map(AgentDifference::key).filter(words::contains)).containsExactly(key);
     }
 
     @Test
     void aSettingInSeveralFilesIsToldWithEachPlace() {
-        List<Difference> made = Stream.of("= 9 (server.hcl:3)", "= 9 (client.hcl:5)", "= 7 (edge.hcl:2)")
-                .map(how -> new Difference(Agent.CONSUL, "limits.kv_max_value_size", "", "size " + how, true))
+        List<AgentDifference> made = Stream.of("= 9 (server.hcl:3)", "= 9 (client.hcl:5)", "= 7 (edge.hcl:2)")
+                .map(how -> new AgentDifference(Agent.CONSUL, "limits.kv_max_value_size", "", "size " + how, true))
                 .toList();
 
         assertThat(Suspects.of("is refused with 413", made))

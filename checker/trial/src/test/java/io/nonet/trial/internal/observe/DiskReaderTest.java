@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.nonet.client.nomad.Allocation;
 import io.nonet.jobs.testing.TestingJob;
-import io.nonet.topology.internal.Resources;
+import io.nonet.support.internal.Resources;
 import io.nonet.trial.internal.facts.DataLoss;
 import io.nonet.trial.internal.facts.DataLoss.Fate;
 import io.nonet.trial.internal.round.Disk;

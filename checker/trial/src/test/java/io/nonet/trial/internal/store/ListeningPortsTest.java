@@ -10,7 +10,7 @@ import io.nonet.jobs.internal.health.TaskProcesses;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.testing.TestingJob;
-import io.nonet.topology.internal.Resources;
+import io.nonet.support.internal.Resources;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;

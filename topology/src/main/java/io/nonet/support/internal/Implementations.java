@@ -1,0 +1,20 @@
+package io.nonet.support.internal;
+
+import java.util.ServiceLoader;
+
+/**
+ * Finds the implementation of an interface by Java's {@link ServiceLoader}. That lets a package of the API offer a static factory, and the
+ * harness call an extra, without depending on the code behind it.
+ */
+public final class Implementations {
+    private Implementations() {}
+
+    /**
+     * @param artifact the one that has the implementation
+     * @throws IllegalStateException if it is not on the class path
+     */
+    public static <T> T of(Class<T> service, String artifact) {
+        return ServiceLoader.load(service, service.getClassLoader()).findFirst().orElseThrow(() -> new IllegalStateException(
+                "This needs the artifact io.nonet:" + artifact + ", which is not on the class path. Add it to your dependencies."));
+    }
+}

@@ -1,0 +1,5 @@
+/** What differs between the versions of Consul, Nomad and Vault. */
+@NullMarked
+package io.nonet.topology.versions.internal;
+
+import org.jspecify.annotations.NullMarked;
