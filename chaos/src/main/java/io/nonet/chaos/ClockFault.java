@@ -3,12 +3,11 @@ package io.nonet.chaos;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
-import io.nonet.topology.Topology;
 import java.time.Duration;
 
 /**
  * Clock skew on a node, which is not supported: {@link Chaos#inject} throws {@link UnsupportedFaultException}. Containers share their
- * host's clock, and Nonet does not change the clocks of droplets.
+ * host's clock, and Nonet does not change the clocks of droplets. The type exists so that saved schedules with this fault still open.
  *
  * @param offset by which the clock would be ahead; negative for behind
  */
@@ -19,11 +18,6 @@ public record ClockFault(String node, Duration offset) implements NodeFault {
     public ClockFault {
         requireNonNull(node, "node");
         requireNonNull(offset, "offset");
-    }
-
-    @SuppressWarnings("DoNotCallSuggester") // the list of faults needs it
-    static Fault draw(SeededRandom random, Topology topology) {
-        throw unsupported();
     }
 
     @Override
@@ -39,11 +33,6 @@ public record ClockFault(String node, Duration offset) implements NodeFault {
     @Override
     public Footprint footprint() {
         return Footprint.breaks(node);
-    }
-
-    @Override
-    public Mechanism mechanism(FaultInjector injector) {
-        throw unsupported();
     }
 
     /** The exception that says why it is not supported. */

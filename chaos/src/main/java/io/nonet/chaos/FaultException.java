@@ -7,11 +7,11 @@ public sealed class FaultException extends RuntimeException permits VacuousFault
     @Serial
     private static final long serialVersionUID = 1L;
 
-    FaultException(String message) {
+    public FaultException(String message) {
         super(message);
     }
 
-    FaultException(String message, Throwable cause) {
+    public FaultException(String message, Throwable cause) {
         super(message, cause);
     }
 }

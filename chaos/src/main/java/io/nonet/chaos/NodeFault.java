@@ -4,7 +4,7 @@ import io.nonet.topology.Topology;
 import java.util.List;
 
 /** A fault of one node: of its machine, its clock, or one of its services. */
-non-sealed interface NodeFault extends Fault {
+public sealed interface NodeFault extends Fault permits AgentFault, ClockFault, MachineFault {
     String node();
 
     @Override

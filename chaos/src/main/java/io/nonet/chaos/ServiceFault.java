@@ -6,12 +6,10 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.nonet.chaos.link.Effect;
-import io.nonet.chaos.link.TaskOrder;
 import io.nonet.chaos.link.Way;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -48,6 +46,12 @@ import java.util.Set;
 @JsonTypeName("service")
 public record ServiceFault(String from, String to, Effect effect, boolean oneWay, boolean sparesChecks)
         implements Fault {
+    public static final String SERVICE = "service:";
+
+    /** Stands for all callers. */
+    public static final String ANYONE = "*";
+
+
     /** @throws TopologyException if a side has another form, or both are the same */
     public ServiceFault {
         requireNonNull(from, "from");
@@ -76,12 +80,12 @@ public record ServiceFault(String from, String to, Effect effect, boolean oneWay
 
     /** An effect on the calls between two services, by their names. */
     public static ServiceFault between(String caller, String service, Effect effect) {
-        return new ServiceFault(TaskOrder.SERVICE + caller, TaskOrder.SERVICE + service, effect, false, false);
+        return new ServiceFault(SERVICE + caller, SERVICE + service, effect, false, false);
     }
 
     /** Drops all calls to a service, also its health checks. */
     public static ServiceFault isolate(String service) {
-        return new ServiceFault(TaskOrder.ANYONE, TaskOrder.SERVICE + service, new Effect.Drop(), false, false);
+        return new ServiceFault(ANYONE, SERVICE + service, new Effect.Drop(), false, false);
     }
 
     /** Returns a copy of this fault, but health checks pass. */
@@ -89,9 +93,10 @@ public record ServiceFault(String from, String to, Effect effect, boolean oneWay
         return new ServiceFault(from, to, effect, oneWay, true);
     }
 
-    private List<Way> ways() {
+    /** The directions of the calls that it hits. */
+public List<Way> ways() {
         Way way = new Way(from, to);
-        return oneWay || !from.startsWith(TaskOrder.SERVICE) ? List.of(way) : List.of(way, way.reversed());
+        return oneWay || !from.startsWith(SERVICE) ? List.of(way) : List.of(way, way.reversed());
     }
 
     @Override
@@ -111,7 +116,7 @@ public record ServiceFault(String from, String to, Effect effect, boolean oneWay
 
     @Override
     public void check(Topology topology) {
-        if (!from.equals(TaskOrder.ANYONE) && !from.contains(":")) {
+        if (!from.equals(ANYONE) && !from.contains(":")) {
             topology.node(from);
         }
     }
@@ -119,51 +124,5 @@ public record ServiceFault(String from, String to, Effect effect, boolean oneWay
     @Override
     public Footprint footprint() {
         return new Footprint(Set.copyOf(ways()), false, Set.of(), Set.of());
-    }
-
-    @Override
-    public Mechanism mechanism(FaultInjector injector) {
-        return new Calls(injector);
-    }
-
-    private boolean sharesCallsWith(ServiceFault other) {
-        return ways().stream()
-                .anyMatch(own -> other.ways().stream()
-                        .anyMatch(way -> own.to().equals(way.to())
-                                && (own.from().equals(way.from())
-                                        || List.of(own.from(), way.from()).contains(TaskOrder.ANYONE))));
-    }
-
-    private final class Calls extends TaskMechanism {
-        private final FaultInjector injector;
-
-        Calls(FaultInjector injector) {
-            super(injector.cluster, () -> TaskOrder.ofCalls(injector.cluster, ways(), effect, sparesChecks));
-            this.injector = injector;
-        }
-
-        @Override
-        void checkBefore() {
-            for (ActiveFault other : injector.active()) {
-                if (other.fault() instanceof ServiceFault fault && sharesCallsWith(fault)) {
-                    throw new FaultException("These calls have the fault " + other.id() + " " + fault.description()
-                            + ". Heal it first.");
-                }
-            }
-            super.checkBefore();
-        }
-
-        @Override
-        String awaitHealed() {
-            return super.awaitHealed() + "; " + vacuity().orElse("it met " + packets + " packets of callers");
-        }
-
-        @Override
-        Optional<String> vacuity() {
-            return packets > 0
-                    ? Optional.empty()
-                    : Optional.of("it was vacuous: " + to + " was never called"
-                            + (from.equals(TaskOrder.ANYONE) ? "" : " by " + from) + " while it lasted");
-        }
     }
 }

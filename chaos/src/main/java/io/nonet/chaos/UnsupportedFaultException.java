@@ -9,7 +9,7 @@ public final class UnsupportedFaultException extends RuntimeException implements
     @Serial
     private static final long serialVersionUID = 1L;
 
-    UnsupportedFaultException(String message) {
+    public UnsupportedFaultException(String message) {
         super(message);
     }
 

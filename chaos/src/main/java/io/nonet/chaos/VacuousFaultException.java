@@ -9,7 +9,7 @@ public final class VacuousFaultException extends FaultException implements Judge
     @Serial
     private static final long serialVersionUID = 1L;
 
-    VacuousFaultException(String message, Throwable cause) {
+    public VacuousFaultException(String message, Throwable cause) {
         super(message, cause);
     }
 

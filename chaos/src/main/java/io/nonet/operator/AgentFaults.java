@@ -1,5 +1,6 @@
 package io.nonet.operator;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.chaos.CpuStarvationFault;
 import io.nonet.chaos.DiskFault;
 import io.nonet.chaos.Fault;
@@ -34,7 +35,7 @@ final class AgentFaults {
     static <F extends Fault> List<F> of(
             Cluster cluster, List<String> arguments, BiFunction<NamedNode, @Nullable String, F> fault) {
         NodeWords words = NodeWords.of(Session.requireAny(arguments), cluster.topology());
-        return NodeResolver.of(cluster).resolve(words.nodes()).stream()
+        return new NodeResolver(cluster, RunningCluster.of(cluster).systems()::of).resolve(words.nodes()).stream()
                 .map(node -> fault.apply(node, words.service()))
                 .distinct()
                 .toList();

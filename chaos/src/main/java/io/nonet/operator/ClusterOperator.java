@@ -1,7 +1,8 @@
 package io.nonet.operator;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.chaos.Fault;
-import io.nonet.chaos.FaultInjector;
+import io.nonet.chaos.internal.fault.FaultInjector;
 import io.nonet.chaos.Healed;
 import io.nonet.chaos.Injections;
 import io.nonet.chaos.SealFault;
@@ -12,7 +13,6 @@ import io.nonet.cluster.CertificateRotation;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.NodeChanges;
 import io.nonet.cluster.Snapshots;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.NamedNode;
 import io.nonet.operator.internal.StatusCheck;
 import io.nonet.topology.Agent;
@@ -96,7 +96,7 @@ record ClusterOperator(Session session) implements Operator {
 
     @Override
     public Injections seal() {
-        return inject(new SealFault(Machine.ofVault(session.cluster()).node().name()));
+        return inject(new SealFault(RunningCluster.of(session.cluster()).machines().ofVault().node().name()));
     }
 
     @Override

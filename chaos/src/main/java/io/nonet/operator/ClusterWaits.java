@@ -1,5 +1,6 @@
 package io.nonet.operator;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.client.ClientException;
@@ -7,11 +8,10 @@ import io.nonet.client.Member;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.client.nomad.NomadClient;
-import io.nonet.cluster.AgentSystem;
+import io.nonet.cluster.internal.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NoAgreedLeaderException;
-import io.nonet.cluster.Readiness;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.observe.Observation.Step;
@@ -104,7 +104,7 @@ record ClusterWaits(Cluster cluster) {
     }
 
     private AgentSystem system(Agent agent) {
-        return AgentSystem.of(cluster, agent);
+        return RunningCluster.of(cluster).systems().of(agent);
     }
 
     private <T> T await(String what, Supplier<T> look, Predicate<T> holds) {
@@ -121,7 +121,7 @@ record ClusterWaits(Cluster cluster) {
         };
         Supplier<T> wait = () -> within(what, Limits.RECOVERY, attempt)
                 // Only now, since it asks all agents for their timers, and those with faults are slow to answer.
-                .or(() -> within(what, Readiness.of(cluster).withSlack(CALL_LIMIT), attempt))
+                .or(() -> within(what, RunningCluster.of(cluster).systems().withSlack(CALL_LIMIT), attempt))
                 .orElseThrow(() -> new ConditionTimeoutException("Waited over " + Limits.RECOVERY.toSeconds()
                         + " s until " + what + " in cluster " + cluster.name() + ". Last seen: " + last.get()));
         return cluster.timeline()

@@ -1,7 +1,8 @@
 package io.nonet.operator;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.topology.settings.internal.ConfigurationFiles;
-import io.nonet.cluster.Reconfiguration;
+import io.nonet.cluster.internal.Reconfiguration;
 import io.nonet.cluster.internal.NamedNode;
 import io.nonet.cluster.internal.NodeResolver;
 import io.nonet.support.internal.FileErrors;
@@ -50,7 +51,7 @@ final class ConfigurationRollout {
     /** Returns the keys that a reload does not take. */
     List<String> apply(Optional<Agent> agent, List<String> words, boolean restarts) {
         return session.change(() -> {
-            List<NamedNode> named = NodeResolver.of(session.cluster()).resolve(Session.requireAny(words));
+            List<NamedNode> named = new NodeResolver(session.cluster(), RunningCluster.of(session.cluster()).systems()::of).resolve(Session.requireAny(words));
             List<NodeSpec> nodes =
                     named.stream().map(NamedNode::node).distinct().toList();
             Agent chosen = agent.orElseGet(() -> guess(named));

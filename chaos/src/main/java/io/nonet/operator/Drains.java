@@ -2,7 +2,7 @@ package io.nonet.operator;
 
 import io.nonet.client.nomad.DrainSpec;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.ClusterParts;
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.operator.internal.Words;
 import io.nonet.topology.Agent;
@@ -16,7 +16,7 @@ import java.util.function.BiConsumer;
 record Drains(Session session) {
     void drain(DrainSpec how, List<String> words) {
         Cluster cluster = session.cluster();
-        ClusterParts.of(cluster).require(Agent.NOMAD);
+        RunningCluster.of(cluster).currentTopology().require(Agent.NOMAD);
         List<NodeSpec> clients = session.nodes(words);
         List<NodeSpec> others =
                 clients.stream().filter(node -> !node.is(Role.NOMAD_CLIENT)).toList();

@@ -1,5 +1,6 @@
 package io.nonet.operator;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.chaos.ActiveFault;
 import io.nonet.chaos.CpuStarvationFault;
 import io.nonet.chaos.Fault;
@@ -7,13 +8,11 @@ import io.nonet.chaos.Injection;
 import io.nonet.chaos.Injections;
 import io.nonet.chaos.MachineFault;
 import io.nonet.chaos.ProcessFault;
-import io.nonet.cluster.AgentSystem;
+import io.nonet.cluster.internal.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.NoAgreedLeaderException;
 import io.nonet.cluster.Service;
-import io.nonet.cluster.internal.Machine;
-import io.nonet.cluster.internal.Operations;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.ServiceControl;
 import io.nonet.operator.internal.NodeWords;
@@ -83,11 +82,11 @@ record Faults(Session session) {
 
     /** Another process may have stopped or removed the cluster meanwhile. Then no machine is up, and not only because of faults. */
     private void end(Injections injected) {
-        int all = Machine.all(cluster()).size();
+        int all = RunningCluster.of(cluster()).machines().all().size();
         long powerCuts = session.injector().active().stream()
                 .filter(active -> active.fault() instanceof MachineFault)
                 .count();
-        if (powerCuts < all && Machine.allOff(cluster()).size() == all) {
+        if (powerCuts < all && RunningCluster.of(cluster()).machines().allOff().size() == all) {
             throw new EnvironmentUnusableException(
                     "Cluster " + cluster().name() + " was stopped or removed during fault "
                             + injected.each().get(0).id() + ".",
@@ -121,7 +120,7 @@ record Faults(Session session) {
     /** The leaders that most servers follow, by name. Consul or Nomad is missing if this host does not find its leader. */
     private Map<Agent, String> leaders() {
         Map<Agent, String> leaders = new LinkedHashMap<>();
-        for (AgentSystem system : AgentSystem.all(cluster())) {
+        for (AgentSystem system : RunningCluster.of(cluster()).systems().all()) {
             try {
                 leaders.put(system.agent(), system.majorityLeader().name());
             } catch (NoAgreedLeaderException e) {
@@ -162,7 +161,7 @@ record Faults(Session session) {
                                     ? List.of(process.service())
                                     : List.of(Service.values()));
         }
-        session.perhapsForced(() -> Operations.of(cluster()).restarting(services, () -> {
+        session.perhapsForced(() -> RunningCluster.of(cluster()).operations().restarting(services, () -> {
             try (Injections injected = putInPlace(restarts)) {
                 Map<Injection, String> proofs = injected.awaitEffect();
                 session.indivisibly(() -> {
@@ -226,7 +225,7 @@ record Faults(Session session) {
                 .filter(fault -> fault.fault() instanceof CpuStarvationFault starved
                         && starved.targets().equals(pause.targets()))
                 .findFirst();
-        ServiceControl services = Machine.of(cluster(), pause.node()).services();
+        ServiceControl services = RunningCluster.of(cluster()).machines().of(pause.node()).services();
         if (starvation.isPresent()) {
             session.listener()
                     .note(target + " is not paused, but starved; heal "

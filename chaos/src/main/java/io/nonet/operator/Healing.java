@@ -1,21 +1,19 @@
 package io.nonet.operator;
 
+import io.nonet.chaos.internal.fault.InjectionGroup;
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.chaos.Chaos;
 import io.nonet.chaos.FaultException;
-import io.nonet.chaos.FaultInjector;
+import io.nonet.chaos.internal.fault.FaultInjector;
 import io.nonet.chaos.Healed;
 import io.nonet.chaos.Injection;
 import io.nonet.chaos.Injections;
 import io.nonet.client.ClientException;
-import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NoAgreedLeaderException;
 import io.nonet.cluster.NotReadyException;
-import io.nonet.cluster.Readiness;
-import io.nonet.cluster.internal.Machine;
-import io.nonet.cluster.internal.Operations;
 import io.nonet.cluster.internal.UnfinishedOperation;
 import io.nonet.observe.internal.Repair;
 import io.nonet.operator.internal.Words;
@@ -54,7 +52,7 @@ record Healing(Session session) {
                     result(injection.id() + "  healed earlier, by another command");
                 }
             }
-            Injections together = new Injections(left);
+            Injections together = InjectionGroup.of(left);
             together.heal();
             return together;
         });
@@ -94,14 +92,14 @@ record Healing(Session session) {
 
     /** Returns the operations that no process works on. */
     List<UnfinishedOperation> abandoned() {
-        return Operations.of(cluster()).unfinished().stream()
+        return RunningCluster.of(cluster()).operations().unfinished().stream()
                 .filter(operation -> !operation.isRunning())
                 .toList();
     }
 
     private Optional<NodeSpec> nodeWithoutMachine() {
         return cluster().topology().nodes().stream()
-                .filter(node -> Machine.find(cluster(), node).isEmpty())
+                .filter(node -> RunningCluster.of(cluster()).machines().find(node).isEmpty())
                 .findFirst();
     }
 
@@ -112,7 +110,7 @@ record Healing(Session session) {
         try {
             healed = Optional.of(healFaults(healing));
             if (operations.stream().noneMatch(one -> one.arguments().get(0).equals("node"))) {
-                Readiness.of(cluster()).despiteDrains().recover(BEFORE_FINISHING);
+                RunningCluster.of(cluster()).readiness().check().despiteDrains().recover(BEFORE_FINISHING);
             }
         } catch (FaultException | NotReadyException e) {
             session.listener().step("not everything works before the unfinished operations are finished");
@@ -152,10 +150,10 @@ record Healing(Session session) {
                 Repair.perform(
                         cluster.timeline(),
                         "give Consul's agents their tokens again",
-                        AgentSystem.consul(cluster)::restoreTokens);
+                        RunningCluster.of(cluster).systems().consul()::restoreTokens);
             }
             if (cluster.topology().vault()) {
-                Repair.perform(cluster.timeline(), "give Nomad its access to Vault again", cluster.vault()::admitNomad);
+                Repair.perform(cluster.timeline(), "give Nomad its access to Vault again", RunningCluster.of(cluster).clusterVault()::admitNomad);
             }
         } catch (ClientException e) {
             note("Cannot check yet whether the agents' tokens exist: " + e.getMessage());

@@ -1,16 +1,17 @@
 package io.nonet.operator;
 
-import io.nonet.chaos.FaultInjector;
-import io.nonet.cluster.AgentSystem;
+import io.nonet.cluster.internal.ClusterSnapshots;
+import io.nonet.cluster.internal.CertificateRenewal;
+import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.chaos.internal.fault.FaultInjector;
+import io.nonet.cluster.internal.AgentSystem;
 import io.nonet.cluster.CertificateRotation;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.GossipRotation;
+import io.nonet.cluster.internal.GossipRotation;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.Snapshots;
-import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Machine;
-import io.nonet.cluster.internal.Operations;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.UnfinishedOperation;
 import io.nonet.operator.internal.Words;
@@ -38,13 +39,13 @@ record Maintenance(Session session) {
             throw new TopologyException(folder.toString(), "a folder", "a file");
         }
         if (!session.isForced()
-                && Stream.of(Agent.values()).anyMatch(agent -> Files.exists(Snapshots.file(folder, agent)))) {
+                && Stream.of(Agent.values()).anyMatch(agent -> Files.exists(ClusterSnapshots.file(folder, agent)))) {
             throw new TopologyException(folder.toString(), "no snapshots", "some")
                     .saying("it has snapshots already; choose another folder, or replace them with --force");
         }
-        Snapshots snapshots = Snapshots.on(cluster());
+        ClusterSnapshots snapshots = ClusterSnapshots.on(cluster());
         session.withSteps(session.isForced() ? () -> snapshots.overwrite(folder) : () -> snapshots.save(folder));
-        cluster().topology().agents().forEach(agent -> result("Saved " + Snapshots.file(folder, agent)));
+        cluster().topology().agents().forEach(agent -> result("Saved " + ClusterSnapshots.file(folder, agent)));
     }
 
     void restore(List<Path> paths, Optional<Path> keystore, Snapshots.ForeignJobs jobs) {
@@ -55,9 +56,9 @@ record Maintenance(Session session) {
         }
         session.change(() -> {
             if (hasFolder) {
-                Snapshots.on(cluster()).restore(paths.get(0), jobs);
+                ClusterSnapshots.on(cluster()).restore(paths.get(0), jobs);
             } else {
-                Snapshots.on(cluster()).restore(paths, keystore, jobs);
+                ClusterSnapshots.on(cluster()).restore(paths, keystore, jobs);
             }
             result("Restored " + paths.stream().map(Path::toString).collect(Collectors.joining(" and ")) + ".");
             new Recovery(session).awaitAsReadyAsPossible();
@@ -67,10 +68,10 @@ record Maintenance(Session session) {
     List<NodeSpec> rotateGossip(List<Agent> agents) {
         Cluster cluster = cluster();
         List<AgentSystem> systems = agents.isEmpty()
-                ? AgentSystem.all(cluster)
+                ? RunningCluster.of(cluster).systems().all()
                 : agents.stream()
                         .distinct()
-                        .map(agent -> AgentSystem.of(cluster, agent))
+                        .map(agent -> RunningCluster.of(cluster).systems().of(agent))
                         .toList();
         UnfinishedOperation whole = UnfinishedOperation.of(
                 "rotate gossip",
@@ -78,7 +79,7 @@ record Maintenance(Session session) {
                 agents.size() == 1 ? List.of("--agent", agents.get(0).label()) : List.of());
         Set<NodeSpec> away = new LinkedHashSet<>();
         session.change(() -> {
-            Operations.of(cluster).asOne(whole, () -> {
+            RunningCluster.of(cluster).operations().asOne(whole, () -> {
                 // Before the first key changes.
                 systems.stream()
                         .skip(1)
@@ -101,7 +102,7 @@ record Maintenance(Session session) {
         result(system.agent().title() + " has a new gossip key.");
         // A fault may also have begun meanwhile.
         return session.isForced()
-                        || !ClusterDirectory.of(cluster()).activeFaults().isEmpty()
+                        || !RunningCluster.of(cluster()).directory().activeFaults().isEmpty()
                 ? rotation.away()
                 : List.of();
     }
@@ -113,7 +114,7 @@ record Maintenance(Session session) {
         });
         session.change(() -> {
             List<NodeSpec> nodes = session.nodesOrAll(words);
-            CertificateRotation.on(cluster()).renew(nodes, lifetime, how);
+            CertificateRenewal.on(cluster()).renew(nodes, lifetime, how);
             result("New certificates"
                     + lifetime.map(time -> " for " + Words.duration(time)).orElse("") + ": " + Words.names(nodes)
                     + ".");
@@ -122,13 +123,13 @@ record Maintenance(Session session) {
 
     void rotateCa() {
         session.change(() -> {
-            CertificateRotation.on(cluster()).replaceAuthority(ClusterSecrets.DEFAULT_LIFETIME);
+            CertificateRenewal.on(cluster()).replaceAuthority(ClusterSecrets.DEFAULT_LIFETIME);
             result("Cluster " + cluster().name() + " has a new CA.");
         });
     }
 
     void stop() {
-        List<Machine> up = Machine.all(cluster()).stream()
+        List<Machine> up = RunningCluster.of(cluster()).machines().all().stream()
                 .filter(machine -> machine.isUp() || machine.silence().isPresent())
                 .toList();
         if (!up.isEmpty()) {
@@ -138,7 +139,7 @@ record Maintenance(Session session) {
         session.caller().indivisibly(() -> {
             Parallel.forEach(up, this::stop);
             // The container of a machine whose power was cut still runs.
-            Parallel.forEach(Machine.allOff(cluster()), Machine::powerOff);
+            Parallel.forEach(RunningCluster.of(cluster()).machines().allOff(), Machine::powerOff);
             result("Stopped cluster " + cluster().name() + ": " + Words.count(up.size(), "machine") + ".");
             return up;
         });

@@ -9,7 +9,7 @@ import io.nonet.chaos.link.Effect;
 import io.nonet.chaos.link.LinkFault;
 import io.nonet.chaos.link.Partition;
 import io.nonet.chaos.link.Scope;
-import io.nonet.chaos.link.TaskOrder;
+import io.nonet.chaos.link.internal.TaskOrder;
 import io.nonet.chaos.link.Way;
 import io.nonet.operator.Operator.Network;
 import io.nonet.topology.Link;
@@ -65,7 +65,7 @@ record NetworkFaults(
     public Injections isolate(String nodes) {
         requireBothWays();
         if (isService(nodes)) {
-            return ofCalls(List.of(TaskOrder.ANYONE), List.of(nodes));
+            return ofCalls(List.of(ServiceFault.ANYONE), List.of(nodes));
         }
         List<String> inside = nodeNames(nodes);
         List<String> outside =
@@ -177,13 +177,13 @@ record NetworkFaults(
     }
 
     private List<String> callers(String word) {
-        return isService(word) || word.startsWith(TaskOrder.GROUP) || word.equals(TaskOrder.ANYONE)
+        return isService(word) || word.startsWith(TaskOrder.GROUP) || word.equals(ServiceFault.ANYONE)
                 ? List.of(word)
                 : nodeNames(word);
     }
 
     private static boolean isService(String word) {
-        return word.startsWith(TaskOrder.SERVICE);
+        return word.startsWith(ServiceFault.SERVICE);
     }
 
     private void requireBothWays() {

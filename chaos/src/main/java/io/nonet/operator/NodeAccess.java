@@ -1,5 +1,6 @@
 package io.nonet.operator;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.MachineException;
@@ -27,7 +28,7 @@ record NodeAccess(Session session) {
             throw new TopologyException("exec", "a command", "none");
         }
         Map<NodeSpec, ExecResult> results = Parallel.byItem(cluster().nodes(words), node -> {
-            Machine machine = Machine.of(cluster(), node);
+            Machine machine = RunningCluster.of(cluster()).machines().of(node);
             // A busy droplet seems to be down, but may still run the command.
             return machine.isUp() || machine.silence().isPresent()
                     ? machine.exec(LIMIT, command)
@@ -73,7 +74,7 @@ record NodeAccess(Session session) {
         }
         List<NodeSpec> nodes = cluster().nodes(words);
         for (NodeSpec node : nodes) {
-            if (!Machine.of(cluster(), node).isUp()) {
+            if (!RunningCluster.of(cluster()).machines().of(node).isUp()) {
                 throw new MachineException(node.name(), "its machine is down; see nonet status" + session.nameOption());
             }
         }

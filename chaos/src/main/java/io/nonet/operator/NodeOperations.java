@@ -1,9 +1,9 @@
 package io.nonet.operator;
 
+import io.nonet.cluster.internal.NodeChanger;
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.NodeChanges;
-import io.nonet.cluster.internal.Machine;
-import io.nonet.cluster.internal.Operations;
 import io.nonet.cluster.internal.UnfinishedOperation;
 import io.nonet.operator.internal.Words;
 import io.nonet.topology.NodeSpec;
@@ -44,7 +44,7 @@ record NodeOperations(Session session) {
             List<String> done = unfinishedNodes().isEmpty() ? List.of() : removedEarlier(words);
             List<NodeSpec> nodes = cluster()
                     .nodes(words.stream().filter(word -> !done.contains(word)).toArray(String[]::new));
-            NodeChanges.on(cluster()).requireRemovable(nodes);
+            NodeChanger.on(cluster()).requireRemovable(nodes);
             each("node remove", List.of(), nodes, done, node -> {
                 step(List.of(node), changes -> changes.remove(node));
                 session.listener().result("Removed " + node.name() + ".");
@@ -73,7 +73,7 @@ record NodeOperations(Session session) {
         }
         session.change(() -> {
             List<NodeSpec> nodes = session.nodes(words);
-            nodes.forEach(node -> NodeChanges.on(cluster()).requireReplaceable(node, data));
+            nodes.forEach(node -> NodeChanger.on(cluster()).requireReplaceable(node, data));
             each("node replace", options, nodes, List.of(), node -> {
                 step(List.of(node), changes -> changes.replace(node, address, data));
                 session.listener()
@@ -93,7 +93,7 @@ record NodeOperations(Session session) {
     }
 
     private void step(List<NodeSpec> nodes, Consumer<NodeChanges> change) {
-        session.indivisibly(() -> session.injector().following(nodes, () -> change.accept(NodeChanges.on(cluster()))));
+        session.indivisibly(() -> session.injector().following(nodes, () -> change.accept(NodeChanger.on(cluster()))));
     }
 
     /**
@@ -112,7 +112,7 @@ record NodeOperations(Session session) {
                 command,
                 Stream.concat(names.stream(), done.stream()).toList(),
                 Stream.concat(names.stream(), options.stream()).toList());
-        Operations.of(cluster())
+        RunningCluster.of(cluster()).operations()
                 .asOne(
                         whole,
                         () -> inOrder.forEach(node -> {
@@ -122,14 +122,14 @@ record NodeOperations(Session session) {
     }
 
     private List<String> unfinishedNodes() {
-        return Operations.of(cluster()).unfinished().stream()
+        return RunningCluster.of(cluster()).operations().unfinished().stream()
                 .filter(operation -> operation.arguments().get(0).equals("node"))
                 .flatMap(operation -> operation.subjects().stream())
                 .toList();
     }
 
     private String withAddress(NodeSpec node) {
-        return node.name() + " at " + Machine.of(cluster(), node).address();
+        return node.name() + " at " + RunningCluster.of(cluster()).machines().of(node).address();
     }
 
     private Cluster cluster() {

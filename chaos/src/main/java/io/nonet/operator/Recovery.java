@@ -1,10 +1,10 @@
 package io.nonet.operator;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.chaos.ActiveFault;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Readiness;
+import io.nonet.cluster.internal.ReadinessCheck;
 import io.nonet.cluster.internal.Machine;
-import io.nonet.cluster.internal.Operations;
 import io.nonet.operator.internal.Limits;
 import io.nonet.operator.internal.Words;
 import io.nonet.topology.NodeSpec;
@@ -17,7 +17,7 @@ record Recovery(Session session) {
     /** Begins the line of its result with the prefix. */
     void awaitReady(String prefix) {
         if (new Healing(session).abandoned().isEmpty()) {
-            awaitReady(prefix, Readiness.of(session.cluster()));
+            awaitReady(prefix, RunningCluster.of(session.cluster()).readiness().check());
         } else {
             session.listener().note("An operation is unfinished. Not waiting until the cluster is ready.");
         }
@@ -34,21 +34,21 @@ record Recovery(Session session) {
         Cluster cluster = session.cluster();
         List<NodeSpec> off = cluster.topology().nodes().stream()
                 .filter(node ->
-                        Machine.find(cluster, node).filter(Machine::isUp).isEmpty())
+                        RunningCluster.of(cluster).machines().find(node).filter(Machine::isUp).isEmpty())
                 .toList();
         if (!off.isEmpty() || !session.injector().active().isEmpty()) {
-            Operations.of(cluster).awaitVotes();
+            RunningCluster.of(cluster).operations().awaitVotes();
         } else if (session.isForced()) {
-            Operations.of(cluster).awaitLeaders();
+            RunningCluster.of(cluster).operations().awaitLeaders();
         }
         if (off.isEmpty()) {
-            awaitReady("", Readiness.of(cluster).despiteDrains());
+            awaitReady("", RunningCluster.of(cluster).readiness().check().despiteDrains());
         } else {
             session.listener().note("Off: " + Words.names(off) + ". Not waiting until the cluster is ready.");
         }
     }
 
-    private void awaitReady(String prefix, Readiness readiness) {
+    private void awaitReady(String prefix, ReadinessCheck readiness) {
         List<String> others =
                 session.injector().active().stream().map(ActiveFault::id).toList();
         if (others.isEmpty()) {

@@ -1,13 +1,10 @@
 package io.nonet.operator;
 
-import io.nonet.cluster.AgentSystem;
+import io.nonet.cluster.internal.AgentSystem;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.ClusterParts;
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.cluster.Readiness;
 import io.nonet.cluster.internal.Capability;
-import io.nonet.cluster.internal.ClusterDirectory;
-import io.nonet.cluster.internal.Operations;
 import io.nonet.cluster.internal.UnfinishedOperation;
 import io.nonet.cluster.internal.VersionCheck;
 import io.nonet.operator.internal.Limits;
@@ -45,7 +42,7 @@ final class RollingUpgrade {
     }
 
     Topology run() {
-        ClusterParts.of(cluster).provisioner().place().require(Capability.UPGRADES);
+        RunningCluster.of(cluster).provisioner().place().require(Capability.UPGRADES);
         Topology before = cluster.topology();
         List<NodeSpec> chosen = session.nodesOrAll(words);
         Topology target = upgraded(before, chosen);
@@ -56,13 +53,13 @@ final class RollingUpgrade {
         if (session.caller().mayBuild()
                 && before.nodes().stream()
                         .anyMatch(node -> !before.versions(node).equals(target.versions(node)))) {
-            ClusterParts.of(cluster).provisioner().prepare(target, session.listener()::note);
+            RunningCluster.of(cluster).provisioner().prepare(target, session.listener()::note);
         }
-        session.perhapsForced(() -> Operations.of(cluster).asOne(operation(chosen), () -> {
+        session.perhapsForced(() -> RunningCluster.of(cluster).operations().asOne(operation(chosen), () -> {
             requireReady();
-            AgentSystem.all(cluster).forEach(system -> upgrade(system, target));
+            RunningCluster.of(cluster).systems().all().forEach(system -> upgrade(system, target));
         }));
-        Operations.of(cluster).awaitLeaders();
+        RunningCluster.of(cluster).operations().awaitLeaders();
         session.listener().result("Cluster " + cluster.name() + " runs " + Words.versions(cluster.topology()) + ".");
         return cluster.topology();
     }
@@ -103,14 +100,14 @@ final class RollingUpgrade {
         if (session.isForced()) {
             return;
         }
-        List<String> faults = ClusterDirectory.of(cluster).activeFaults();
-        if (!faults.isEmpty() && !Readiness.of(cluster).problems().isEmpty()) {
+        List<String> faults = RunningCluster.of(cluster).directory().activeFaults();
+        if (!faults.isEmpty() && !RunningCluster.of(cluster).readiness().check().problems().isEmpty()) {
             throw new EnvironmentUnusableException(
                     "Cluster " + cluster.name() + " is not ready, and has active faults: " + String.join(", ", faults)
                             + ".",
                     "Heal them first: nonet heal --wait" + session.nameOption() + ". To go on anyway, add --force.");
         }
-        Readiness.of(cluster).recover(READY_BEFORE);
+        RunningCluster.of(cluster).readiness().check().recover(READY_BEFORE);
     }
 
     private void upgrade(AgentSystem system, Topology target) {
@@ -154,7 +151,7 @@ final class RollingUpgrade {
             session.listener().result(done);
             return;
         }
-        Optional<Duration> took = Readiness.of(cluster)
+        Optional<Duration> took = RunningCluster.of(cluster).readiness().check()
                 .heal(Limits.RECOVERY)
                 .map(wait -> cluster.timeline().since(start));
         session.listener().result(done + ", " + Recovery.readyAgain(took));

@@ -1,10 +1,10 @@
 package io.nonet.operator;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static java.util.Objects.requireNonNull;
 
-import io.nonet.chaos.FaultInjector;
+import io.nonet.chaos.internal.fault.FaultInjector;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.Operations;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Observation.StepStage;
 import io.nonet.observe.ObservationListener;
@@ -32,7 +32,7 @@ record Session(
         Optional<Duration> faultTime,
         boolean waits) {
     static Session of(Cluster cluster) {
-        return new Session(cluster, FaultInjector.on(cluster), line -> {}, false, Optional.empty(), true);
+        return new Session(cluster, new FaultInjector(cluster), line -> {}, false, Optional.empty(), true);
     }
 
     Session reportingTo(Operator.Listener other) {
@@ -82,7 +82,7 @@ record Session(
     /** Runs operations, past their refusals if this is forced. */
     void perhapsForced(Runnable operations) {
         if (isForced) {
-            Operations.of(cluster).forced(operations);
+            RunningCluster.of(cluster).operations().forced(operations);
         } else {
             operations.run();
         }
@@ -94,7 +94,7 @@ record Session(
         withSteps(() -> {
             perhapsForced(() -> result.set(change.get()));
             if (waits) {
-                Operations.of(cluster).awaitLeaders();
+                RunningCluster.of(cluster).operations().awaitLeaders();
             }
         });
         return requireNonNull(result.get());

@@ -36,7 +36,7 @@ class ArchitectureTest {
                 .filter(type -> !type.isInterface())
                 .map(JavaClass::getName)
                 .toList();
-        assertThat(Fault.Kind.types())
+        assertThat(FaultJson.types())
                 .as("the list in Fault")
                 .extracting(Class::getName)
                 .containsExactlyInAnyOrderElementsOf(types);

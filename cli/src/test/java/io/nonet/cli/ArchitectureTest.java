@@ -23,10 +23,10 @@ import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cli.internal.command.Terminal;
 import io.nonet.cluster.CertificateRotation;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.GossipRotation;
+import io.nonet.cluster.internal.GossipRotation;
 import io.nonet.cluster.NodeChanges;
-import io.nonet.cluster.Readiness;
-import io.nonet.cluster.Reconfiguration;
+import io.nonet.cluster.internal.ReadinessCheck;
+import io.nonet.cluster.internal.Reconfiguration;
 import io.nonet.cluster.Snapshots;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.NodeCopy;
@@ -73,7 +73,7 @@ class ArchitectureTest {
             entry(Machine.class, "power.*|install.*"),
             entry(ServiceControl.class, "start|stop|kill.*|pause|resume|revive|restart"),
             entry(Operations.class, "forced|asOne|restarting|await.*"),
-            entry(Readiness.class, "recover"),
+            entry(ReadinessCheck.class, "recover"),
             entry(NodeChanges.class, ".*"),
             entry(NodeCopy.class, "upload|download"),
             entry(Reconfiguration.class, ".*"),

@@ -6,13 +6,11 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.nonet.chaos.Chaos;
-import io.nonet.chaos.FaultInjector;
-import io.nonet.chaos.link.LinkControl;
+import io.nonet.chaos.internal.fault.FaultInjector;
+import io.nonet.chaos.link.internal.LinkControl;
 import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cli.internal.command.ExitCode;
-import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Readiness;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.docker.internal.DockerProvisioner;
@@ -65,12 +63,12 @@ class BrokenClusterIT {
     @BeforeEach
     void heal() {
         nonet(ExitCode.OK, "heal");
-        Readiness.of(cluster).recover(LIMIT.multipliedBy(3));
+        RunningCluster.of(cluster).readiness().check().recover(LIMIT.multipliedBy(3));
     }
 
     @Test
     void linkFaultsOutliveToxiproxyAndTheMachine() {
-        Machine machine = Machine.of(cluster, "node-2");
+        Machine machine = RunningCluster.of(cluster).machines().of("node-2");
         nonet(ExitCode.OK, "partition node-2 / node-0");
         nonet(ExitCode.OK, "partition node-2 / node-1 --mode refuse");
 
@@ -81,23 +79,23 @@ class BrokenClusterIT {
                         "sh",
                         "-c",
                         PROBE_DURING_RESTARTS,
-                        Machine.of(cluster, "node-0").address()));
+                        RunningCluster.of(cluster).machines().of("node-0").address()));
         assertThat(probes).contains(" silent ").doesNotContain(" data ");
-        await().atMost(LIMIT).until(FaultInjector.on(cluster)::adrift, List::isEmpty);
+        await().atMost(LIMIT).until(new FaultInjector(cluster)::adrift, List::isEmpty);
 
         restartByHand(machine);
-        assertThat(FaultInjector.on(cluster).adrift()).isEmpty();
+        assertThat(new FaultInjector(cluster).adrift()).isEmpty();
         assertThat(status().path("warnings")).isEmpty();
 
         nonet(ExitCode.OK, "heal --no-repair");
         restartByHand(machine);
-        assertThat(FaultInjector.on(cluster).adrift()).isEmpty();
+        assertThat(new FaultInjector(cluster).adrift()).isEmpty();
     }
 
     private void restartByHand(Machine machine) {
         machine.powerOff();
         machine.powerOn();
-        await().atMost(LIMIT).until(() -> AgentSystem.consul(cluster).answers(machine.node()));
+        await().atMost(LIMIT).until(() -> RunningCluster.of(cluster).systems().consul().answers(machine.node()));
     }
 
     @Test
@@ -117,16 +115,16 @@ class BrokenClusterIT {
 
     @Test
     void twoRunningServersHaveNoQuorumIfOneHasNoVote() {
-        Machine.of(cluster, "node-2").services().killAndKeepDown(Service.CONSUL);
+        RunningCluster.of(cluster).machines().of("node-2").services().killAndKeepDown(Service.CONSUL);
         await().atMost(LIMIT)
-                .until(() -> AgentSystem.consul(cluster).votes().voters().size() == 2);
+                .until(() -> RunningCluster.of(cluster).quorums().votes(RunningCluster.of(cluster).systems().consul()).voters().size() == 2);
         nonet(ExitCode.OK, "kill node-1 machine");
         await().atMost(LIMIT)
-                .until(() -> AgentSystem.consul(cluster).votes().lostQuorum().isPresent());
-        Machine.of(cluster, "node-2").services().start(Service.CONSUL);
+                .until(() -> RunningCluster.of(cluster).quorums().votes(RunningCluster.of(cluster).systems().consul()).lostQuorum().isPresent());
+        RunningCluster.of(cluster).machines().of("node-2").services().start(Service.CONSUL);
         await().atMost(LIMIT)
                 .until(() ->
-                        AgentSystem.consul(cluster).answers(cluster.topology().node("node-2")));
+                        RunningCluster.of(cluster).systems().consul().answers(cluster.topology().node("node-2")));
 
         JsonNode status = status();
 
@@ -154,7 +152,7 @@ class BrokenClusterIT {
     void envAvoidsFrozenServersAndAPowerCutEndsTheirFault() {
         nonet(ExitCode.OK, "pause node-0,node-1 consul");
         assertThat(nonet(ExitCode.OK, "env").printed())
-                .contains(Machine.of(cluster, "node-2").consul().toString());
+                .contains(RunningCluster.of(cluster).machines().of("node-2").consul().toString());
 
         nonet(ExitCode.OK, "kill node-0 machine");
         assertThat(Chaos.on(cluster).active())
@@ -162,19 +160,19 @@ class BrokenClusterIT {
                 .containsExactly("pause node-1/consul", "machine-down node-0");
 
         nonet(ExitCode.OK, "heal --wait");
-        assertThat(Readiness.of(cluster).halted()).isEmpty();
+        assertThat(RunningCluster.of(cluster).readiness().check().halted()).isEmpty();
     }
 
     @Test
     void withoutRepairOnlyFaultsAreHealed() {
         nonet(ExitCode.OK, "kill node-1 consul");
-        Machine.of(cluster, "node-2").services().killAndKeepDown(Service.NOMAD);
+        RunningCluster.of(cluster).machines().of("node-2").services().killAndKeepDown(Service.NOMAD);
 
         assertThat(nonet(ExitCode.FAILED, "heal --wait --no-repair").said()).contains("node-2/nomad");
-        assertThat(Readiness.of(cluster).halted()).containsExactly("node-2/nomad is down");
+        assertThat(RunningCluster.of(cluster).readiness().check().halted()).containsExactly("node-2/nomad is down");
 
         assertThat(nonet(ExitCode.OK, "heal").said()).contains("node-2/nomad", "--no-repair");
-        assertThat(Readiness.of(cluster).halted()).isEmpty();
+        assertThat(RunningCluster.of(cluster).readiness().check().halted()).isEmpty();
     }
 
     private static JsonNode status() {

@@ -6,7 +6,6 @@ import static io.nonet.cli.Manual.pages;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.chaos.Fault;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -126,7 +125,7 @@ class DocumentationTest {
         String page = Files.readString(ROOT.resolve("docs/faults.md"));
 
         assertThat(page.substring(page.indexOf("## Random faults")))
-                .contains(Fault.Kind.supported().stream()
+                .contains(FaultKind.all().stream()
                         .map(kind -> "`" + kind.label() + "`")
                         .toList());
     }

@@ -4,13 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.nonet.chaos.SeededRandom;
+import io.nonet.chaos.internal.schedule.SeededRandom;
 import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.cli.internal.command.Terminal;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.ClusterDirectory;
-import io.nonet.cluster.internal.Operations;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
@@ -129,8 +127,8 @@ class RandomOperationsIT {
     /** Whether nothing is there that could justify a refusal. */
     private boolean isWhole() {
         Cluster cluster = cluster();
-        return ClusterDirectory.of(cluster).activeFaults().isEmpty()
-                && Operations.of(cluster).unfinished().isEmpty();
+        return RunningCluster.of(cluster).directory().activeFaults().isEmpty()
+                && RunningCluster.of(cluster).operations().unfinished().isEmpty();
     }
 
     /** Sends SIGKILL this long after the operation has begun to change the cluster. */

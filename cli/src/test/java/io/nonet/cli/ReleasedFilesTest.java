@@ -23,7 +23,6 @@ import io.nonet.chaos.link.Partition;
 import io.nonet.chaos.link.Scope;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Service;
-import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Lease;
 import io.nonet.cluster.internal.Owner;
 import io.nonet.cluster.internal.ProvisionedCluster;
@@ -277,10 +276,10 @@ class ReleasedFilesTest {
     @Test
     void worksWithAClusterOfAnEarlierRelease() throws IOException {
         Cluster cluster = StandingCluster.of(folder, node -> new TestingMachine(node, "10.83.7.10", 1000, true));
-        Path own = ClusterDirectory.of(cluster).path();
+        Path own = RunningCluster.of(cluster).directory().path();
         copy(ReleasedLines.FOLDER.resolve("cluster"), own);
 
-        assertThat(ClusterDirectory.of(cluster).read().operator().certificatePem())
+        assertThat(RunningCluster.of(cluster).directory().read().operator().certificatePem())
                 .isEqualTo(released("cluster/operator.pem"));
         assertThat(Chaos.on(cluster).active()).extracting(ActiveFault::fault).isEqualTo(FAULTS);
         assertThat(Chaos.on(cluster).active().get(0))

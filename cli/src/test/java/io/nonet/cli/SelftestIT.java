@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.nonet.chaos.Fault;
 import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.docker.internal.DockerProvisioner;
@@ -35,7 +34,7 @@ class SelftestIT {
                 .containsEntry("job/bridge", "works")
                 .containsEntry("job/cni-versions", "works")
                 .containsEntry("fact/nomad-pre-vote", "works")
-                .containsKeys(Fault.Kind.supported().stream()
+                .containsKeys(FaultKind.all().stream()
                         .map(kind -> "fault/" + kind.label())
                         .toArray(String[]::new));
         assertThat(folder.resolve("nonet-selftest.json")).content().doesNotContain(folder.toString(), "PRIVATE KEY");

@@ -6,7 +6,6 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 
 import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.digitalocean.fake.NeedsContainerDroplets;
 import io.nonet.docker.internal.SideContainer;
 import io.nonet.junit.NonetTest;
@@ -429,7 +428,7 @@ class UntouchedSiteIT {
         @Test
         void failsForAServiceOutside(Cluster cluster) {
             String[] site = production.endpoint().split(":", -1);
-            Machine.all(cluster)
+            RunningCluster.of(cluster).machines().all()
                     .get(0)
                     .exec(
                             LIMIT,

@@ -1,5 +1,9 @@
 package io.nonet.cluster;
 
+import io.nonet.cluster.internal.ClusterSnapshots;
+import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.SnapshotFile;
+import io.nonet.cluster.internal.NomadRestore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.ActiveFault;
@@ -40,7 +44,7 @@ class ReleasedClusterFilesTest {
         cluster = StandingCluster.of(folder, node -> new TestingMachine(node, "10.83.7.10", 1000, false));
         try (Stream<Path> files = Files.walk(CLUSTER)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
-                Path copy = ClusterDirectory.of(cluster).path().resolve(CLUSTER.relativize(file));
+                Path copy = RunningCluster.of(cluster).directory().path().resolve(CLUSTER.relativize(file));
                 Files.createDirectories(copy.getParent());
                 Files.write(copy, Files.readAllBytes(file));
             }
@@ -49,7 +53,7 @@ class ReleasedClusterFilesTest {
 
     @Test
     void readsKeysTokensAndFaults() throws IOException {
-        ClusterDirectory directory = ClusterDirectory.of(cluster);
+        ClusterDirectory directory = RunningCluster.of(cluster).directory();
         Topology topology = TopologyFile.parse("launched.yaml", Files.readString(THIRD.resolve("launched.yaml")));
         List<String> tokens = Components.tokenNames(topology);
 
@@ -67,17 +71,17 @@ class ReleasedClusterFilesTest {
 
     @Test
     void removesAllFilesOfTheFolder() {
-        ClusterDirectory.of(cluster).delete();
+        RunningCluster.of(cluster).directory().delete();
 
-        assertThat(ClusterDirectory.of(cluster).path()).doesNotExist();
+        assertThat(RunningCluster.of(cluster).directory().path()).doesNotExist();
     }
 
     @Test
     void readsSnapshotsAndKnowsThemAsTheClustersOwn() {
-        Set<String> ids = new NomadRestore(cluster, Optional.of(SNAPSHOTS.resolve(Snapshots.KEYSTORE))).ids();
+        Set<String> ids = new NomadRestore(cluster, Optional.of(SNAPSHOTS.resolve(SnapshotFile.KEYSTORE))).ids();
 
-        SnapshotFile consul = SnapshotFile.read(Snapshots.file(SNAPSHOTS, Agent.CONSUL), ids);
-        SnapshotFile nomad = SnapshotFile.read(Snapshots.file(SNAPSHOTS, Agent.NOMAD), ids);
+        SnapshotFile consul = SnapshotFile.read(ClusterSnapshots.file(SNAPSHOTS, Agent.CONSUL), ids);
+        SnapshotFile nomad = SnapshotFile.read(ClusterSnapshots.file(SNAPSHOTS, Agent.NOMAD), ids);
 
         assertThat(consul.agent()).isEqualTo(Agent.CONSUL);
         assertThat(consul.version()).contains(VersionNumber.of("1.14.3"));
@@ -85,7 +89,7 @@ class ReleasedClusterFilesTest {
         assertThat(nomad.version()).contains(VersionNumber.of("1.6.3"));
         assertThat(nomad.mentioned())
                 .contains("469c7fd4-6f4e-293d-8d08-dc049a02d183")
-                .containsAnyElementsOf(ClusterDirectory.of(cluster).readSavedIds());
+                .containsAnyElementsOf(RunningCluster.of(cluster).directory().readSavedIds());
     }
 
     private static String released(String file) throws IOException {

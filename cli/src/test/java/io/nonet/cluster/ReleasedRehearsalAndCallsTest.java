@@ -1,5 +1,6 @@
 package io.nonet.cluster;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static io.nonet.cli.ReleasedJson.requireKept;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -160,7 +161,7 @@ class ReleasedRehearsalAndCallsTest {
     @Test
     void readsAndRemovesTheFolderOfTheCluster() throws IOException {
         Cluster cluster = StandingCluster.of(folder, node -> new TestingMachine(node, "10.83.7.10", 1000, false));
-        ClusterDirectory directory = ClusterDirectory.of(cluster);
+        ClusterDirectory directory = RunningCluster.of(cluster).directory();
         Path sample = SAMPLES.resolve("cluster");
         try (Stream<Path> files = Files.walk(sample)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {

@@ -1,50 +1,30 @@
 package io.nonet.cluster;
 
-import io.nonet.client.consul.ConsulClient;
-import io.nonet.client.nomad.DrainSpec;
-import io.nonet.client.nomad.NomadClient;
-import io.nonet.cluster.internal.Capability;
-import io.nonet.cluster.internal.ClusterClients;
-import io.nonet.cluster.internal.NamedNode;
-import io.nonet.cluster.internal.NodeResolver;
-import io.nonet.cluster.internal.UnfinishedOperation;
-import io.nonet.cluster.internal.VersionCheck;
-import io.nonet.observe.Timeline;
-import io.nonet.observe.internal.Repair;
-import io.nonet.topology.Agent;
-import io.nonet.topology.NodeSpec;
-import io.nonet.topology.Topology;
-import io.nonet.topology.TopologyException;
-import java.net.InetSocketAddress;
-import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Collectors;
 import org.testcontainers.containers.ContainerState;
-
+import java.util.Optional;
+import java.util.List;
+import java.time.Duration;
+import java.net.InetSocketAddress;
+import io.nonet.topology.Topology;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Agent;
+import io.nonet.observe.Timeline;
+import io.nonet.client.nomad.NomadClient;
+import io.nonet.client.nomad.DrainSpec;
+import io.nonet.client.consul.ConsulClient;
 /**
  * A cluster: its nodes, and API clients for all its agents. The machines of some nodes may be off or missing.
- * {@link #close} removes the cluster if this process launched it, and does nothing if it is detached. Thread-safe.
+ * {@link #close} removes the cluster if this process launched it, and does nothing if it is detached. Thread-safe. Do not implement this interface: it gains methods.
  *
  * <p>Example: {@code cluster.nomad().jobs().list()}.
  */
-public final class Cluster implements AutoCloseable {
-    final ClusterParts parts;
+public interface Cluster extends AutoCloseable {
+/** The nodes and the versions they run now; {@link #upgrade} and {@link NodeChanges} change it. */
+Topology topology();
 
-    Cluster(ClusterParts parts) {
-        this.parts = parts;
-    }
+String name();
 
-    /** The nodes and the versions they run now; {@link #upgrade} and {@link NodeChanges} change it. */
-    public Topology topology() {
-        return parts.topology();
-    }
-
-    public String name() {
-        return topology().name();
-    }
-
-    /**
+/**
      * The nodes that these words stand for now, each once, in the order of the words. They are the words of the command line:
      *
      * <ul>
@@ -59,119 +39,74 @@ public final class Cluster implements AutoCloseable {
      * @throws NoAgreedLeaderException if a word needs a leader, and there is none
      * @throws EnvironmentUnusableException if there is no such follower
      */
-    public List<NodeSpec> nodes(String... words) {
-        return NodeResolver.of(this).resolve(List.of(words)).stream()
-                .map(NamedNode::node)
-                .distinct()
-                .toList();
-    }
+List<NodeSpec> nodes(String... words);
 
-    /**
+/**
      * The one node that a word of {@link #nodes} stands for.
      *
      * @throws TopologyException if it stands for several
      */
-    public NodeSpec node(String word) {
-        List<NodeSpec> nodes = nodes(word);
-        if (nodes.size() > 1) {
-            String names = NodeResolver.names(nodes);
-            throw new TopologyException(word, "one node", names)
-                    .saying("only one node is possible here. Name one of " + names + ".");
-        }
-        return nodes.get(0);
-    }
+NodeSpec node(String word);
 
-    /**
+/**
      * Returns its Vault server.
      *
      * @throws EnvironmentUnusableException if it has none
      */
-    public Vault vault() {
-        return parts.vault();
-    }
+Vault vault();
 
-    /**
+/**
      * A client for the Consul agent on a node. With ACLs it has the operator's token.
      *
      * @throws EnvironmentUnusableException if the cluster has no Consul
      */
-    public ConsulClient consul(NodeSpec node) {
-        return parts.clients().consul(topology().node(node.name()).name());
-    }
+ConsulClient consul(NodeSpec node);
 
-    /**
+/**
      * Returns a client for any Consul server. Each call goes to the first that no active fault has hit or cut off, and to the next if that
      * one is down. For the services and checks of one agent, name its node.
      *
      * <p>It never repeats a write that may have arrived, or a call that has timed out. During an election a call can still fail.
      */
-    public ConsulClient consul() {
-        return parts.clients().consul(ClusterClients.ANY_SERVER);
-    }
+ConsulClient consul();
 
-    /**
+/**
      * A client for the Nomad agent on a node. With ACLs it has the operator's token.
      *
      * @throws IllegalArgumentException if the node runs no Nomad agent
      */
-    public NomadClient nomad(NodeSpec node) {
-        return parts.clients().nomad(requireNomadOn(node.name()).name());
-    }
+NomadClient nomad(NodeSpec node);
 
-    private NodeSpec requireNomadOn(String node) {
-        parts.require(Agent.NOMAD);
-        NodeSpec known = topology().node(node);
-        if (!known.runs(Agent.NOMAD)) {
-            String others = topology().nomadNodes().stream().map(NodeSpec::name).collect(Collectors.joining(", "));
-            throw new IllegalArgumentException(
-                    known.name() + " is a " + known.role().label() + "; these nodes run Nomad: " + others);
-        }
-        return known;
-    }
-
-    /**
+/**
      * Returns a client for any Nomad server, which is chosen as for {@link #consul()}.
      *
      * @throws EnvironmentUnusableException if the cluster has no Nomad
      */
-    public NomadClient nomad() {
-        return parts.clients().nomad(ClusterClients.ANY_SERVER);
-    }
+NomadClient nomad();
 
-    /**
+/**
      * What your own client needs to call the Consul agent on a node, such as {@code nomad-client-0}.
      *
      * @throws io.nonet.topology.TopologyException if there is no such node; the message lists the nodes
      * @throws EnvironmentUnusableException if the cluster has no Consul
      */
-    public Endpoint consulEndpoint(String node) {
-        parts.require(Agent.CONSUL);
-        return new Endpoint(this, topology().node(node), Agent.CONSUL);
-    }
+Endpoint consulEndpoint(String node);
 
-    public Endpoint consulEndpoint(NodeSpec node) {
-        return consulEndpoint(node.name());
-    }
+Endpoint consulEndpoint(NodeSpec node);
 
-    /**
+/**
      * Returns what your own client needs to call the Nomad agent on a node.
      *
      * @throws IllegalArgumentException if the node runs none
      */
-    public Endpoint nomadEndpoint(String node) {
-        return new Endpoint(this, requireNomadOn(node), Agent.NOMAD);
-    }
+Endpoint nomadEndpoint(String node);
 
-    public Endpoint nomadEndpoint(NodeSpec node) {
-        return nomadEndpoint(node.name());
-    }
+Endpoint nomadEndpoint(NodeSpec node);
 
-    /** The secret of the operator's token for Consul or Nomad, which may do everything; empty without ACLs, or without that agent. */
-    public Optional<String> operatorToken(Agent agent) {
-        return parts.credentials().operatorToken(agent);
-    }
+/** The secret of the operator's token for Consul or Nomad, which may do everything; empty without ACLs, or without that agent. */
+Optional<String> operatorToken(Agent agent);
 
-    /**
+/**
      * Upgrades the agent of a node. Returns once the agent reports the new version and, if it is a server, has applied its Raft log
      * again. Does nothing if the agent runs that version already. Tasks keep running.
      *
@@ -186,51 +121,30 @@ public final class Cluster implements AutoCloseable {
      * @throws NotReadyException if the agent does not start with that version, in which case the message has its log, or if checks do not
      *     pass again
      */
-    public void upgrade(NodeSpec node, Agent agent, String version) {
-        parts.provisioner().place().require(Capability.UPGRADES);
-        VersionCheck.requireUpgradable(topology(), topology().withUpgraded(node, agent, version));
-        parts.operations()
-                .run(
-                        UnfinishedOperation.of(
-                                "upgrade",
-                                List.of(node.name() + "/" + agent.label()),
-                                List.of(node.name(), "--" + agent.label(), version)),
-                        () -> parts.operations().requireRestartable(new AgentSystem(this, agent), List.of(node)),
-                        new AgentUpgrade(this, node, agent, version, AgentRestart.START_LIMIT)::run);
-    }
+void upgrade(NodeSpec node, Agent agent, String version);
 
-    /**
+/**
      * Drains a Nomad client, as a step of the run. Returns once all its allocations have ended; their replacements may still be starting.
      * Nomad stops those that are left after two minutes. The client stays ineligible until {@link #endDrains}, or the reset.
      *
      * @throws IllegalArgumentException if the node is no Nomad client
      * @throws NotReadyException if the drain does not end
      */
-    public void drain(NodeSpec client) {
-        new ClientDrain(this, client).run();
-    }
+void drain(NodeSpec client);
 
-    /** Drains a Nomad client with another time limit than three minutes. Nomad's deadline stays at two. */
-    public void drain(NodeSpec client, Duration limit) {
-        new ClientDrain(this, client).run(limit);
-    }
+/** Drains a Nomad client with another time limit than three minutes. Nomad's deadline stays at two. */
+void drain(NodeSpec client, Duration limit);
 
-    /** Drains a Nomad client with another deadline, or without the system jobs. It waits for a minute beyond the deadline, and for an hour without one. */
-    public void drain(NodeSpec client, DrainSpec how) {
-        new ClientDrain(this, client).run(how);
-    }
+/** Drains a Nomad client with another deadline, or without the system jobs. It waits for a minute beyond the deadline, and for an hour without one. */
+void drain(NodeSpec client, DrainSpec how);
 
-    /** Begins to drain a Nomad client, and does not wait for the end. */
-    public void beginDrain(NodeSpec client, DrainSpec how) {
-        new ClientDrain(this, client).begin(how);
-    }
+/** Begins to drain a Nomad client, and does not wait for the end. */
+void beginDrain(NodeSpec client, DrainSpec how);
 
-    /** Makes the clients eligible that {@link #drain} has drained, in any process, and returns them. Other drains stay. */
-    public List<NodeSpec> endDrains() {
-        return ClientDrain.endAll(this);
-    }
+/** Makes the clients eligible that {@link #drain} has drained, in any process, and returns them. Other drains stay. */
+List<NodeSpec> endDrains();
 
-    /**
+/**
      * Makes a running container of Testcontainers a service in Consul, on the only port that it exposes. After {@code expose("db",
      * postgres)}, jobs reach {@code db.service.consul:5432}, templates list it, and a {@code ServiceFault} can slow or cut it. This also
      * holds in an offline cluster, and makes nothing else reachable.
@@ -248,63 +162,42 @@ public final class Cluster implements AutoCloseable {
      *     nothing listens there
      * @throws EnvironmentUnusableException if the cluster has no Consul, or does not run on Docker
      */
-    public InetSocketAddress expose(String name, ContainerState container) {
-        var target = ExposedTarget.ContainerPort.of(name, container);
-        return parts.exposures().expose(name, target, target.port());
-    }
+InetSocketAddress expose(String name, ContainerState container);
 
-    /**
+/**
      * Like {@link #expose(String, ContainerState)}, for one of the container's exposed ports.
      *
      * @param port as in {@code withExposedPorts}, not the mapped one. Jobs use the same number
      */
-    public InetSocketAddress expose(String name, ContainerState container, int port) {
-        return parts.exposures().expose(name, new ExposedTarget.ContainerPort(name, container, port), port);
-    }
+InetSocketAddress expose(String name, ContainerState container, int port);
 
-    /**
+/**
      * Like {@link #expose(String, ContainerState)}, for a server that listens on this host's loopback interface, such as WireMock in the
      * test's JVM. Jobs use the same port.
      */
-    public InetSocketAddress expose(String name, int hostPort) {
-        return expose(name, hostPort, hostPort);
-    }
+InetSocketAddress expose(String name, int hostPort);
 
-    /**
+/**
      * Like {@link #expose(String, int)}, for jobs that have a port written in them: after {@code expose("payments", wireMock.port(), 80)}
      * they reach {@code http://payments.service.consul}. Several services may have the same {@code servicePort}.
      */
-    public InetSocketAddress expose(String name, int hostPort, int servicePort) {
-        var target = new ExposedTarget.HostPort(name, hostPort);
-        ExposedTarget.requirePort(name, servicePort);
-        return parts.exposures().expose(name, target, servicePort);
-    }
+InetSocketAddress expose(String name, int hostPort, int servicePort);
 
-    /** Runs commands on a node, as steps of the run. */
-    public NodeShell shell(NodeSpec node) {
-        return new NodeShell(this, node);
-    }
+/** Runs commands on a node, as steps of the run. */
+NodeShell shell(NodeSpec node);
 
-    public Leaders leaders() {
-        return new Leaders(this);
-    }
+Leaders leaders();
 
-    /**
+/**
      * Leaves the cluster to itself, as {@code --no-repair} does: healing, waits and operations no longer make agents join, restart
      * them, make clients eligible, restore tokens, or start what no recorded fault has stopped. The run has a warning for each thing that is left
      * out. It holds until the end of the test; if a class's set-up calls it, in all tests of that class.
      */
-    public void disableRepair() {
-        Repair.disable(timeline());
-    }
+void disableRepair();
 
-    public Timeline timeline() {
-        return parts.timeline();
-    }
+Timeline timeline();
 
-    /** Removes the cluster with all its resources, unless it is detached. Safe to repeat. */
-    @Override
-    public void close() {
-        parts.close();
-    }
+/** Removes the cluster with all its resources, unless it is detached. Safe to repeat. */
+@Override
+void close();
 }

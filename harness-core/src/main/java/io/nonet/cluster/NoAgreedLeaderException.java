@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 public final class NoAgreedLeaderException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    NoAgreedLeaderException(String system, String needed, Map<NodeSpec, String> answers) {
+    public NoAgreedLeaderException(String system, String needed, Map<NodeSpec, String> answers) {
         super(system + " has no leader on which " + needed + " agents agree. The answer " + byAnswer(answers));
     }
 
@@ -25,7 +25,7 @@ public final class NoAgreedLeaderException extends RuntimeException {
         answers.forEach((node, answer) ->
                 nodes.computeIfAbsent(answer, key -> new ArrayList<>()).add(node.name()));
         return nodes.entrySet().stream()
-                .map(entry -> "from " + Gossip.some(entry.getValue(), "agents") + ": " + entry.getKey())
+                .map(entry -> "from " + (entry.getValue().size() > 3 ? entry.getValue().size() + " agents" : String.join(", ", entry.getValue())) + ": " + entry.getKey())
                 .collect(Collectors.joining("; "));
     }
 }

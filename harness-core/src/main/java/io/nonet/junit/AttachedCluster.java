@@ -1,10 +1,10 @@
 package io.nonet.junit;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.ClusterLauncher;
+import io.nonet.cluster.internal.ClusterLauncher;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
-import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Owner;
 import io.nonet.cluster.internal.ProvisionedCluster;
 import io.nonet.cluster.internal.SoleUse;
@@ -76,7 +76,7 @@ final class AttachedCluster extends ReusedCluster {
                 .isPresent();
         request.requireFit("this test", cluster.topology());
         if (lock == null) {
-            lock = SoleUse.begin(ClusterDirectory.of(cluster));
+            lock = SoleUse.begin(RunningCluster.of(cluster).directory());
         }
         healFaultsOfTests(run.timeline());
         Optional<String> faults = activeFaults(cluster);
@@ -99,7 +99,7 @@ final class AttachedCluster extends ReusedCluster {
             throw new EnvironmentUnusableException(
                     e.getMessage() + "\n" + faults.get(), "Heal them, and run the tests again.", e);
         }
-        ownFaults = Optional.of(ClusterDirectory.of(cluster).activeFaults());
+        ownFaults = Optional.of(RunningCluster.of(cluster).directory().activeFaults());
         return cluster;
     }
 
@@ -132,7 +132,7 @@ final class AttachedCluster extends ReusedCluster {
 
     /** A warning if the cluster has faults: a reset heals only those of tests, and this cluster cannot be replaced. */
     private Optional<String> activeFaults(Cluster cluster) {
-        List<String> faults = ClusterDirectory.of(cluster).activeFaults();
+        List<String> faults = RunningCluster.of(cluster).directory().activeFaults();
         return faults.isEmpty()
                 ? Optional.empty()
                 : Optional.of("Cluster " + name + " has active faults: " + String.join(", ", faults)

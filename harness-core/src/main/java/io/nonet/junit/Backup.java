@@ -1,15 +1,15 @@
 package io.nonet.junit;
 
+import io.nonet.cluster.internal.ClusterSnapshots;
+import io.nonet.cluster.internal.VaultStorage;
+import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.OwnServices;
 import io.nonet.client.ClientException;
 import io.nonet.client.consul.ConsulClient;
 import io.nonet.client.nomad.NomadClient;
-import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
-import io.nonet.cluster.Readiness;
-import io.nonet.cluster.Snapshots;
-import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.IgnoredFolder;
 import io.nonet.cluster.internal.SchedulerReset;
 import io.nonet.cluster.internal.ShellWord;
@@ -46,7 +46,7 @@ final class Backup {
      * @throws EnvironmentUnusableException if that fails; the cluster must not be reset then
      */
     void save() {
-        Path backups = ClusterDirectory.of(cluster).path().resolveSibling(FOLDER);
+        Path backups = RunningCluster.of(cluster).directory().path().resolveSibling(FOLDER);
         Path folder = backups.resolve(
                 cluster.name() + "-" + TIME.format(cluster.timeline().instant()));
         try {
@@ -57,9 +57,9 @@ final class Backup {
             new Story(cluster.timeline())
                     .step(
                             "save the cluster's data in " + folder,
-                            () -> Snapshots.on(cluster).save(folder));
+                            () -> ClusterSnapshots.on(cluster).save(folder));
             if (cluster.topology().vault()) {
-                cluster.vault().save(folder);
+                new VaultStorage(cluster, folder).save();
             }
         } catch (IOException
                 | ConditionTimeoutException
@@ -82,13 +82,13 @@ final class Backup {
     /** Waits for leaders: the reset may just have started the servers. */
     private boolean holdsSomething() {
         return Waiting.await("an answer of the leaders")
-                .atMost(Readiness.of(cluster).withSlack(ClusterReset.LIMIT))
+                .atMost(RunningCluster.of(cluster).systems().withSlack(ClusterReset.LIMIT))
                 .ignoreExceptionsMatching(e -> e instanceof ClientException call && !call.isIncompleteAnswer())
                 .until(
                         () -> (cluster.topology().hasNomad() && inNomad())
                                 || (cluster.topology().hasConsul() && inConsul())
                                 || (cluster.topology().vault()
-                                        && cluster.vault().hasData()),
+                                        && RunningCluster.of(cluster).clusterVault().hasData()),
                         any -> true);
     }
 
@@ -99,7 +99,7 @@ final class Backup {
                 || cluster.nomad().namespaces().list().size() > 1
                 || new SchedulerReset(
                                 cluster.nomad(),
-                                AgentSystem.nomad(cluster).timers().initialScheduler())
+                                RunningCluster.of(cluster).systems().nomad().timers().initialScheduler())
                         .isNeeded()
                 || (VersionFacts.NODE_POOLS.holdsOnAllServers(cluster.topology())
                         && !cluster.nomad().nodePools().unused().isEmpty())
@@ -112,7 +112,7 @@ final class Backup {
         ConsulClient consul = cluster.consul();
         return cluster.topology().connect()
                 || consul.catalog().services().keySet().stream()
-                        .filter(name -> !AgentSystem.OWN_SERVICES.contains(name))
+                        .filter(name -> !OwnServices.NAMES.contains(name))
                         .flatMap(name -> consul.catalog().service(name).stream())
                         .anyMatch(service -> !service.serviceId().equals(VaultServer.SERVICE_ID))
                 || consul.catalog().nodes().size() > cluster.topology().nodes().size()

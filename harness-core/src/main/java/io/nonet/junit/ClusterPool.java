@@ -1,11 +1,11 @@
 package io.nonet.junit;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.ClusterLauncher;
+import io.nonet.cluster.internal.ClusterLauncher;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NotReadyException;
-import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Operations;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.Provisioner;
@@ -415,7 +415,7 @@ final class ClusterPool implements AutoCloseable {
             Cluster cluster = Optional.ofNullable(name)
                     .flatMap(current -> reuse(current, run))
                     .orElseGet(() -> launchShared(request, run));
-            lastOperations = Optional.of(Operations.of(cluster));
+            lastOperations = Optional.of(RunningCluster.of(cluster).operations());
             return cluster;
         }
 
@@ -426,7 +426,7 @@ final class ClusterPool implements AutoCloseable {
                 List<String> changes = lastingChanges();
                 if (changes.isEmpty()) {
                     Cluster cluster = launcher().attach(current, run.timeline());
-                    if (!ClusterDirectory.of(cluster).activeFaults().isEmpty()) {
+                    if (!RunningCluster.of(cluster).directory().activeFaults().isEmpty()) {
                         // On a timeline of its own: these are not the faults of the next test.
                         changes = new FaultsOfTests(attach(current), List.of()).healWithin(launchTime, run.timeline());
                     }

@@ -1,13 +1,14 @@
 package io.nonet.junit;
 
+import io.nonet.cluster.internal.NomadReset;
+import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.ConsulReset;
 import io.nonet.client.ClientException;
-import io.nonet.cluster.AgentSystem;
+import io.nonet.cluster.internal.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NotReadyException;
-import io.nonet.cluster.Readiness;
 import io.nonet.cluster.Service;
-import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.Waiting;
@@ -45,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>with ACLs, the agents' tokens exist;
  *   <li>with Connect, the mesh has no intentions or other configuration entries;
  *   <li>with Vault, that is unsealed, and has no engines, policies or auth methods of tests;
- *   <li>the cluster is {@linkplain io.nonet.cluster.Readiness ready}.
+ *   <li>the cluster is {@linkplain io.nonet.cluster.internal.ReadinessCheck ready}.
  * </ul>
  *
  * <p>A cluster that was launched for the tests also goes back to its {@link LaunchState}. Logs, Raft's history and the images in the clients'
@@ -125,7 +126,7 @@ final class ClusterReset {
             try (FastVoterPromotion quick = new FastVoterPromotion(cluster)) {
                 // After the restore of Consul's store, which has the setting that this changes.
                 launch.ifPresent(_ -> quick.begin());
-                Readiness.of(cluster).recover(left.compareTo(SHORTEST_WAIT) < 0 ? SHORTEST_WAIT : left);
+                RunningCluster.of(cluster).readiness().check().recover(left.compareTo(SHORTEST_WAIT) < 0 ? SHORTEST_WAIT : left);
             }
             removeLateEvaluations(removed);
             deleteReadinessKey(cluster);
@@ -174,7 +175,7 @@ final class ClusterReset {
      * @throws StateNotRestoredException if it does not get ready
      */
     void recover() {
-        List<String> faults = ClusterDirectory.of(cluster).activeFaults();
+        List<String> faults = RunningCluster.of(cluster).directory().activeFaults();
         if (!faults.isEmpty()) {
             cluster.timeline()
                     .record(Observation.Step.warning(
@@ -182,7 +183,7 @@ final class ClusterReset {
             return;
         }
         try {
-            Readiness.of(cluster).despiteDrains().recover(LIMIT);
+            RunningCluster.of(cluster).readiness().check().despiteDrains().recover(LIMIT);
         } catch (NotReadyException e) {
             throw notInTime(e.problems());
         }
@@ -198,11 +199,11 @@ final class ClusterReset {
      */
     private void startServices(NodeSpec node) {
         List<Service> services = Service.of(cluster.topology(), node);
-        boolean answering = AgentSystem.all(cluster).stream()
+        boolean answering = RunningCluster.of(cluster).systems().all().stream()
                 .filter(system -> services.contains(system.service()))
                 .allMatch(system -> system.answers(node));
         if (!answering || node.is(Role.NOMAD_CLIENT)) {
-            Machine machine = Machine.of(cluster, node);
+            Machine machine = RunningCluster.of(cluster).machines().of(node);
             if (machine.services().revive(services).containsKey(Service.DOCKERD)) {
                 startedEngines.add(machine);
             }
@@ -225,7 +226,7 @@ final class ClusterReset {
         try {
             wait.atMost(LIMIT).until(this::removeLeftovers);
         } catch (ConditionTimeoutException e) {
-            Duration slack = Readiness.of(cluster).withSlack(Duration.ZERO);
+            Duration slack = RunningCluster.of(cluster).systems().withSlack(Duration.ZERO);
             if (slack.isZero()) {
                 throw e;
             }
@@ -238,19 +239,19 @@ final class ClusterReset {
         List<String> found = new ArrayList<>();
         try {
             // Nomad's leftovers are named first, since it registers services in Consul.
-            List<AgentSystem> systems = new ArrayList<>(AgentSystem.all(cluster));
+            List<AgentSystem> systems = new ArrayList<>(RunningCluster.of(cluster).systems().all());
             Collections.reverse(systems);
             Map<String, Set<String>> own =
                     launch.map(state -> state.listings().registrations()).orElse(Map.of());
             List<Supplier<List<String>>> removals = new ArrayList<>();
-            systems.forEach(system -> removals.add(() -> system.removeLeftovers(own)));
+            systems.forEach(system -> removals.add(() -> system.agent() == Agent.CONSUL ? new ConsulReset(cluster, own).run() : NomadReset.run(cluster)));
             if (killsTasks) {
                 removals.add(() -> TaskKill.run(cluster));
             }
             Parallel.map(removals, Supplier::get).forEach(found::addAll);
             found.addAll(startingEngines());
             if (found.isEmpty() && cluster.topology().vault()) {
-                cluster.vault().reset();
+                RunningCluster.of(cluster).clusterVault().reset();
             }
         } catch (ClientException e) {
             e.throwIfIncompleteAnswer();
@@ -283,7 +284,7 @@ final class ClusterReset {
         return new StateNotRestoredException(
                 cluster.name(),
                 "could not be restored within "
-                        + Readiness.of(cluster).withSlack(LIMIT).toSeconds() + " s:\n  - "
+                        + RunningCluster.of(cluster).systems().withSlack(LIMIT).toSeconds() + " s:\n  - "
                         + String.join("\n  - ", problems));
     }
 

@@ -1,7 +1,7 @@
 package io.nonet.junit;
 
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.ClusterLauncher;
+import io.nonet.cluster.internal.ClusterLauncher;
 import io.nonet.cluster.Keep;
 import io.nonet.cluster.internal.ClusterPlace;
 import io.nonet.cluster.internal.Provisioner;

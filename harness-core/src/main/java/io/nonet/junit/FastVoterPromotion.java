@@ -1,18 +1,16 @@
 package io.nonet.junit;
 
+import io.nonet.cluster.internal.RunningCluster;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.ApiRequest;
 import io.nonet.client.ClientException;
 import io.nonet.client.HttpApi;
 import io.nonet.client.MutualTls;
 import io.nonet.client.RaftServer;
-import io.nonet.cluster.AgentSystem;
+import io.nonet.cluster.internal.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.NoAgreedLeaderException;
 import io.nonet.cluster.internal.Access;
-import io.nonet.cluster.internal.ClusterClients;
-import io.nonet.cluster.internal.ClusterDirectory;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.observe.internal.Repair;
 import io.nonet.topology.Agent;
@@ -41,7 +39,7 @@ final class FastVoterPromotion implements AutoCloseable {
 
     /** Does nothing if all servers have their votes. */
     void begin() {
-        for (AgentSystem system : AgentSystem.all(cluster)) {
+        for (AgentSystem system : RunningCluster.of(cluster).systems().all()) {
             try {
                 // The return of a server often causes an election.
                 Waiting.await("the leaders")
@@ -64,12 +62,12 @@ final class FastVoterPromotion implements AutoCloseable {
         List<NodeSpec> away = system.servers().stream()
                 .filter(server -> voters.stream()
                         .noneMatch(voter -> voter.address()
-                                .startsWith(Machine.of(cluster, server).address() + ":")))
+                                .startsWith(RunningCluster.of(cluster).machines().of(server).address() + ":")))
                 .toList();
         if (away.isEmpty()) {
             return;
         }
-        Access access = ClusterDirectory.of(cluster).read();
+        Access access = RunningCluster.of(cluster).directory().read();
         HttpApi api = HttpApi.at(system.url(leader), MutualTls.client(access.operator(), access.caCertificatePem()))
                 .withHeader(
                         "X-" + system.agent().title() + "-Token",
@@ -81,7 +79,7 @@ final class FastVoterPromotion implements AutoCloseable {
                 "let " + system.agent().title() + " give votes at once during the reset",
                 api.put(SETTINGS).json(settings.deepCopy().put("ServerStabilizationTime", "0s"))::send);
         // Until it has joined again, it knows no leader, and would hold a call of the reset for up to 10 s.
-        ClusterClients.of(cluster).askServersOtherThan(away.get(0));
+        RunningCluster.of(cluster).clients().askServersOtherThan(away.get(0));
     }
 
     @Override

@@ -1,8 +1,7 @@
 package io.nonet.junit;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Readiness;
-import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.FaultHealer;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.observe.Timeline;
@@ -20,7 +19,7 @@ record FaultsOfTests(Cluster cluster, List<String> kept) {
     private static final Logger LOG = LoggerFactory.getLogger(FaultsOfTests.class);
 
     private List<String> ids() {
-        return ClusterDirectory.of(cluster).activeFaults().stream()
+        return RunningCluster.of(cluster).directory().activeFaults().stream()
                 .filter(id -> !kept.contains(id))
                 .toList();
     }
@@ -56,7 +55,7 @@ record FaultsOfTests(Cluster cluster, List<String> kept) {
                 healer.heal(cluster, ids);
                 try (FastVoterPromotion quick = new FastVoterPromotion(cluster)) {
                     quick.begin();
-                    Readiness.of(cluster).despiteDrainsAndCatalog().recover(limit);
+                    RunningCluster.of(cluster).readiness().check().despiteDrainsAndCatalog().recover(limit);
                 }
             });
             return true;

@@ -1,11 +1,10 @@
 package io.nonet.junit;
 
-import io.nonet.cluster.AgentSystem;
+import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Machine;
-import io.nonet.cluster.internal.Operations;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.observe.Timeline;
 import io.nonet.topology.NodeSpec;
@@ -46,8 +45,8 @@ final class SetUpState {
     SetUpState(Cluster cluster) {
         this.cluster = cluster;
         this.topology = cluster.topology();
-        this.faults = new FaultsOfTests(cluster, ClusterDirectory.of(cluster).activeFaults());
-        this.knownChanges = Operations.of(cluster).lastingChanges().size();
+        this.faults = new FaultsOfTests(cluster, RunningCluster.of(cluster).directory().activeFaults());
+        this.knownChanges = RunningCluster.of(cluster).operations().lastingChanges().size();
         onMachines(SAVE);
     }
 
@@ -60,15 +59,15 @@ final class SetUpState {
         if (!cluster.topology().equals(topology)) {
             throw new EnvironmentUnusableException(
                     "An earlier test has changed the versions or the nodes of the cluster that this class has set up: "
-                            + String.join(", ", Operations.of(cluster).lastingChanges())
+                            + String.join(", ", RunningCluster.of(cluster).operations().lastingChanges())
                             + ". A new cluster would lack what the set-up has made.",
                     "Move that test to a class of its own, or do the set-up in @BeforeEach.");
         }
         faults.heal(next);
-        int changes = Operations.of(cluster).lastingChanges().size();
+        int changes = RunningCluster.of(cluster).operations().lastingChanges().size();
         if (changes > knownChanges) {
             Map<NodeSpec, String> restored = onMachines(RESTORE);
-            for (AgentSystem system : AgentSystem.all(cluster)) {
+            for (AgentSystem system : RunningCluster.of(cluster).systems().all()) {
                 system.inRollingOrder(restored.keySet().stream()
                                 .filter(node -> restored.getOrDefault(node, "")
                                         .contains(system.agent().label()))
@@ -77,7 +76,7 @@ final class SetUpState {
                                 .step(
                                         "give " + system.agent().title() + " on " + node.name()
                                                 + " the configuration of the set-up",
-                                        () -> system.restart(node)));
+                                        () -> RunningCluster.of(cluster).restarts().restart(system, node)));
             }
             knownChanges = changes;
         }
@@ -85,13 +84,13 @@ final class SetUpState {
 
     /** Passes over a machine that a fault of the set-up keeps off. */
     private Map<NodeSpec, String> onMachines(String script) {
-        List<NodeSpec> nodes = Machine.all(cluster).stream()
+        List<NodeSpec> nodes = RunningCluster.of(cluster).machines().all().stream()
                 .filter(Machine::isUp)
                 .map(Machine::node)
                 .toList();
         return Parallel.byItem(
                 nodes,
-                node -> Machine.of(cluster, node)
+                node -> RunningCluster.of(cluster).machines().of(node)
                         .run(LIMIT, "cannot keep the set-up's configuration", List.of("sh", "-c", script, copy)));
     }
 }

@@ -1,9 +1,9 @@
 package io.nonet.junit;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.client.ClientException;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.MachineException;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.StalledConnectionError;
 import io.nonet.cluster.internal.TimingError;
 import io.nonet.junit.internal.VacuousScenarioError;
@@ -20,7 +20,7 @@ final class StallWatch {
 
     StallWatch(Cluster cluster) {
         this.cluster = cluster;
-        this.before = Machine.totalTimeStalled(cluster);
+        this.before = RunningCluster.of(cluster).machines().totalTimeStalled();
     }
 
     /** Returns what the test fails with. One that was only late after a stall proves nothing; any other test of a user gets a warning. */
@@ -30,7 +30,7 @@ final class StallWatch {
                 .snapshot()
                 .values(Observation.JobTried.class)
                 .isEmpty();
-        if (Machine.totalTimeStalled(cluster).compareTo(before) <= 0 || TestFailure.isAbort(failure) || isJudged) {
+        if (RunningCluster.of(cluster).machines().totalTimeStalled().compareTo(before) <= 0 || TestFailure.isAbort(failure) || isJudged) {
             return failure;
         }
 

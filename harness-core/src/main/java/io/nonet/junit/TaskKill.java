@@ -1,7 +1,7 @@
 package io.nonet.junit;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Parallel;
 import java.time.Duration;
 import java.util.List;
@@ -30,7 +30,7 @@ final class TaskKill {
     static List<String> run(Cluster cluster) {
         return Parallel.byItem(
                         cluster.topology().nomadClients(),
-                        client -> Machine.of(cluster, client)
+                        client -> RunningCluster.of(cluster).machines().of(client)
                                 .run(LIMIT, "cannot end its tasks", List.of("sh", "-c", SCRIPT)))
                 .entrySet()
                 .stream()

@@ -1,7 +1,7 @@
 package io.nonet.junit;
 
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.ClusterParts;
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.LateChecks;
 import io.nonet.junit.internal.Scenario;
@@ -119,10 +119,10 @@ final class TestSession implements AutoCloseable {
             turns.release();
             throw e;
         }
-        ClusterParts.of(cluster).recordOn(test.timeline());
+        RunningCluster.of(cluster).recordOn(test.timeline());
         run.timeline().snapshot().values(Placed.class).stream().distinct().forEach(test.timeline()::record);
         test.use(cluster, () -> {
-            ClusterParts.of(cluster).recordOn(run.timeline());
+            RunningCluster.of(cluster).recordOn(run.timeline());
             turns.release();
         });
         new ClusterReset(cluster).recover();

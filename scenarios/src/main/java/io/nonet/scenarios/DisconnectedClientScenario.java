@@ -1,13 +1,12 @@
 package io.nonet.scenarios;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.Injection;
 import io.nonet.chaos.NetworkFault;
 import io.nonet.client.nomad.Allocation;
-import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import io.nonet.junit.internal.Scenario;
@@ -146,7 +145,7 @@ record DisconnectedClientScenario(Cluster cluster, Story story) implements Clust
 
     /** A client whose heartbeat is over 30 s late retries only every 30 to 60 s. Slower timers make the fault last that long. */
     private Bound afterLongSilence(Bound usual) {
-        return AgentSystem.nomad(cluster).timers().clientGivenUp().toSeconds() <= 30
+        return RunningCluster.of(cluster).systems().nomad().timers().clientGivenUp().toSeconds() <= 30
                 ? usual
                 : new Bound(usual.limit() + 60, "s", usual.formula() + " + 60 s between late heartbeats");
     }
@@ -191,7 +190,7 @@ record DisconnectedClientScenario(Cluster cluster, Story story) implements Clust
     /** The numbers of the tasks that run as processes on these nodes, in order, including those that Nomad does not know. */
     private List<Integer> taskProcesses(List<NodeSpec> nodes) {
         return nodes.stream()
-                .flatMap(node -> MachineProcess.matching(Machine.of(cluster, node), PROCESS).stream())
+                .flatMap(node -> MachineProcess.matching(RunningCluster.of(cluster).machines().of(node), PROCESS).stream())
                 .map(MachineProcess::commandLine)
                 .map(line -> Integer.valueOf(line.substring(line.lastIndexOf(' ') + 1)))
                 .sorted()

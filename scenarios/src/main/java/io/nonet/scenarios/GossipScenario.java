@@ -9,7 +9,7 @@ import io.nonet.chaos.link.Scope.Protocols;
 import io.nonet.chaos.link.Scope.Services;
 import io.nonet.client.Member;
 import io.nonet.client.RaftServer;
-import io.nonet.cluster.AgentSystem;
+import io.nonet.cluster.internal.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;

@@ -1,16 +1,15 @@
 package io.nonet.scenarios;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.Injection;
 import io.nonet.chaos.MachineFault;
 import io.nonet.client.nomad.Allocation;
-import io.nonet.cluster.AgentSystem;
+import io.nonet.cluster.internal.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.AgentTimers;
-import io.nonet.cluster.internal.ClusterClients;
 import io.nonet.cluster.internal.KnownDifference;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.TimingError;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
@@ -54,7 +53,7 @@ record LostMachineScenario(Cluster cluster, Story story) implements ClusterStory
         RunningJob job = runOnEachMachine();
         Replacement replacement = Replacement.expected(cluster, story);
         NodeSpec lost = without(leader(Agent.NOMAD), clients()).get(0);
-        Bound bound = Replacement.bySameLeader(AgentSystem.nomad(cluster).timers(), Duration.ZERO);
+        Bound bound = Replacement.bySameLeader(RunningCluster.of(cluster).systems().nomad().timers(), Duration.ZERO);
         replacement.awaitHeartbeats(List.of(lost));
         lose(lost, injection -> {
             step(
@@ -71,7 +70,7 @@ record LostMachineScenario(Cluster cluster, Story story) implements ClusterStory
     void theLeadersMachineIsLost() {
         RunningJob job = runOnEachMachine();
         NodeSpec lost = leader(Agent.NOMAD);
-        AgentTimers timers = AgentSystem.nomad(cluster).timers();
+        AgentTimers timers = RunningCluster.of(cluster).systems().nomad().timers();
         Duration usual = Duration.ofSeconds(
                 Math.round(Replacement.bySameLeader(timers, Duration.ZERO).limit()));
         premise(
@@ -106,7 +105,7 @@ record LostMachineScenario(Cluster cluster, Story story) implements ClusterStory
         List<NodeSpec> others = without(lost, clients());
         List<RaftSteps> systems = List.of(RaftSteps.consul(cluster, story), RaftSteps.nomad(cluster, story));
         systems.forEach(raft -> raft.recordLeader(raft.leader()));
-        ClusterClients.of(cluster).askServersOtherThan(lost);
+        RunningCluster.of(cluster).clients().askServersOtherThan(lost);
         Map<RaftSteps, WriteTraffic> written = new LinkedHashMap<>();
         try (var injection = inject("cut the power of " + lost.name(), new MachineFault(lost.name()))) {
             premise("the machine is down", injection::awaitEffect);
@@ -118,8 +117,8 @@ record LostMachineScenario(Cluster cluster, Story story) implements ClusterStory
                     await(
                             "a failed member",
                             WorkloadSteps.GET_HEALTHY.plus(
-                                    AgentSystem.consul(cluster).timers().slack())),
-                    () -> assertThat(AgentSystem.consul(cluster).members(others.get(0)))
+                                    RunningCluster.of(cluster).systems().consul().timers().slack())),
+                    () -> assertThat(RunningCluster.of(cluster).systems().consul().members(others.get(0)))
                             .noneMatch(member -> member.name().equals(lost.name()) && member.isAlive()));
             meanwhile.accept(injection);
             step("start the machine again", injection::heal);
@@ -152,7 +151,7 @@ record LostMachineScenario(Cluster cluster, Story story) implements ClusterStory
                 "each task has one process after the machine's return",
                 Safety.within(await("running tasks", WorkloadSteps.GET_HEALTHY), () -> {
                     assertThat(nodes(job)).hasSize(COUNT);
-                    assertThat(Machine.all(cluster).stream()
+                    assertThat(RunningCluster.of(cluster).machines().all().stream()
                                     .flatMap(machine -> MachineProcess.matching(machine, "sleep 86421").stream()))
                             .as("processes")
                             .hasSize(COUNT);

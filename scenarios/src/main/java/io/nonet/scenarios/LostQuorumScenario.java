@@ -1,13 +1,13 @@
 package io.nonet.scenarios;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.NetworkFault;
 import io.nonet.client.RaftServer;
-import io.nonet.cluster.AgentSystem;
+import io.nonet.cluster.internal.AgentSystem;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import io.nonet.junit.internal.Scenario;
@@ -136,7 +136,7 @@ record LostQuorumScenario(Cluster cluster, Story story) implements ClusterStory 
      */
     private List<String> names(AgentSystem system, NodeSpec asked, Predicate<RaftServer> filter) {
         Map<String, String> byAddress = system.servers().stream()
-                .collect(toMap(server -> Machine.of(cluster, server).address(), NodeSpec::name));
+                .collect(toMap(server -> RunningCluster.of(cluster).machines().of(server).address(), NodeSpec::name));
         return system.configuration(asked).servers().stream()
                 .filter(filter)
                 .map(server -> server.address().substring(0, server.address().indexOf(':')))

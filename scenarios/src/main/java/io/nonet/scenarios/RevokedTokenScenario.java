@@ -1,5 +1,6 @@
 package io.nonet.scenarios;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,10 +10,8 @@ import io.nonet.client.consul.ConsulAcl;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.NomadClient;
-import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Service;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.junit.Needs;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
@@ -108,7 +107,7 @@ record RevokedTokenScenario(Cluster cluster, Story story) implements ClusterStor
                     "their clients log that Consul refuses them",
                     await("a refusal in the log", FORGOTTEN),
                     () -> assertThat(clients())
-                            .anyMatch(client -> Machine.of(cluster, client)
+                            .anyMatch(client -> RunningCluster.of(cluster).machines().of(client)
                                     .log(Service.NOMAD, 50)
                                     .contains("ACL not found")));
             check(
@@ -126,7 +125,7 @@ record RevokedTokenScenario(Cluster cluster, Story story) implements ClusterStor
                 assertThat(traffic.failures()).isEmpty();
             });
 
-            step("create the tokens again", AgentSystem.consul(cluster)::restoreTokens);
+            step("create the tokens again", RunningCluster.of(cluster).systems().consul()::restoreTokens);
             check(
                     "the new service appears in Consul",
                     await("registered instances", WorkloadSteps.GET_HEALTHY),
@@ -152,7 +151,7 @@ record RevokedTokenScenario(Cluster cluster, Story story) implements ClusterStor
                 String probe =
                         "curl -s -o /dev/null -w '%{http_code}' --header @/etc/nonet/consul-token-header --cacert $CONSUL_CACERT"
                                 + " --cert $CONSUL_CLIENT_CERT --key $CONSUL_CLIENT_KEY $CONSUL_HTTP_ADDR/v1/agent/services";
-                assertThat(Machine.of(cluster, client)
+                assertThat(RunningCluster.of(cluster).machines().of(client)
                                 .exec(SOON, List.of("sh", "-c", probe))
                                 .stdout())
                         .as("status on %s", client.name())

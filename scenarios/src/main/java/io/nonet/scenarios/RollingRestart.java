@@ -1,12 +1,12 @@
 package io.nonet.scenarios;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.RaftStatistics;
-import io.nonet.cluster.AgentSystem;
+import io.nonet.cluster.internal.AgentSystem;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.junit.Story;
 import io.nonet.observe.Bound;
@@ -83,7 +83,7 @@ final class RollingRestart implements ClusterStory {
         return raft.clients().stream()
                 .collect(toMap(
                         NodeSpec::name,
-                        client -> MachineProcess.matching(Machine.of(raft.cluster(), client), "nginx: master")));
+                        client -> MachineProcess.matching(RunningCluster.of(raft.cluster()).machines().of(client), "nginx: master")));
     }
 
     private static void whileClientsWrite(RaftSteps raft, Consumer<RollingRestart> restartAll) {
@@ -156,6 +156,6 @@ final class RollingRestart implements ClusterStory {
     }
 
     private String process(NodeSpec node) {
-        return Machine.of(cluster(), node).services().processId(system.service());
+        return RunningCluster.of(cluster()).machines().of(node).services().processId(system.service());
     }
 }

@@ -2,7 +2,7 @@ package io.nonet.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.cluster.AgentSystem;
+import io.nonet.cluster.internal.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.junit.Needs;
 import io.nonet.junit.NonetTest;

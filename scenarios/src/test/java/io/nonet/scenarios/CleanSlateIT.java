@@ -15,7 +15,6 @@ import io.nonet.client.nomad.NomadClient;
 import io.nonet.client.nomad.SchedulerConfiguration;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.NodeChanges;
-import io.nonet.cluster.Readiness;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.junit.NonetExtension;
@@ -119,17 +118,17 @@ class CleanSlateIT {
                         configuration.with(configuration.preemptionConfig().withServices(true)));
 
         NodeSpec client = cluster.topology().nomadClients().get(0);
-        Machine.of(cluster, "consul-0")
+        RunningCluster.of(cluster).machines().of("consul-0")
                 .run(Duration.ofSeconds(10), "no maintenance mode", List.of("consul", "maint", "-enable"));
-        Machine.of(cluster, client).services().stop(Service.DOCKERD);
-        Machine.of(cluster, client).services().killAndKeepDown(Service.CONSUL);
+        RunningCluster.of(cluster).machines().of(client).services().stop(Service.DOCKERD);
+        RunningCluster.of(cluster).machines().of(client).services().killAndKeepDown(Service.CONSUL);
         NodeStub other = nomad.nodes().list().stream()
                 .filter(node -> !node.name().equals(client.name()))
                 .findFirst()
                 .orElseThrow();
         nomad.nodes().setEligible(other.id(), false);
-        Machine.of(cluster, other.name()).services().pause(Service.DOCKERD);
-        Machine.of(cluster, cluster.topology().nomadServers().get(0)).services().stop(Service.LINK);
+        RunningCluster.of(cluster).machines().of(other.name()).services().pause(Service.DOCKERD);
+        RunningCluster.of(cluster).machines().of(cluster.topology().nomadServers().get(0)).services().stop(Service.LINK);
     }
 
     @Test
@@ -157,8 +156,8 @@ class CleanSlateIT {
         assertThat(consul.catalog().services()).containsOnlyKeys("consul", "nomad", "nomad-client");
         assertThat(nomad.nodes().list()).allMatch(NodeStub::isEligible);
         assertThat(cluster.topology().nomadClients())
-                .allMatch(client -> Machine.of(cluster, client).services().isRunning(Service.DOCKERD))
-                .noneMatch(client -> Machine.of(cluster, client).services().isPaused(Service.DOCKERD));
+                .allMatch(client -> RunningCluster.of(cluster).machines().of(client).services().isRunning(Service.DOCKERD))
+                .noneMatch(client -> RunningCluster.of(cluster).machines().of(client).services().isPaused(Service.DOCKERD));
         assertThat(consul.kv()
                         .acquire(
                                 "left/locked",
@@ -170,7 +169,7 @@ class CleanSlateIT {
     @Test
     @Order(3)
     void leavesAMachineStopped(Cluster cluster) {
-        Machine machine = Machine.of(cluster, "consul-0");
+        Machine machine = RunningCluster.of(cluster).machines().of("consul-0");
         machine.exec(Duration.ofSeconds(10), List.of("sh", "-c", "kill 1"));
         await().until(() -> !machine.isUp());
     }
@@ -184,7 +183,7 @@ class CleanSlateIT {
             assertThat(step.error())
                     .hasValueSatisfying(error -> assertThat(error).contains("replaced", "consul-0"));
         });
-        assertThat(Readiness.of(cluster).problems()).isEmpty();
+        assertThat(RunningCluster.of(cluster).readiness().check().problems()).isEmpty();
     }
 
     @Test
@@ -198,14 +197,14 @@ class CleanSlateIT {
     @Order(6)
     void findsItHealed(Cluster cluster) {
         assertThat(Chaos.on(cluster).active()).isEmpty();
-        assertThat(Readiness.of(cluster).problems()).isEmpty();
+        assertThat(RunningCluster.of(cluster).readiness().check().problems()).isEmpty();
     }
 
     @Test
     @Order(7)
     void leavesAClientThatHasLostItsData(Cluster cluster, NomadClient nomad) {
         sharedName = cluster.name();
-        Machine client = Machine.of(cluster, "nomad-client-1");
+        Machine client = RunningCluster.of(cluster).machines().of("nomad-client-1");
         client.services().killAndKeepDown(Service.NOMAD);
         client.run(Duration.ofSeconds(10), "cannot remove the data", List.of("rm", "-rf", "/var/lib/nomad/client"));
         client.services().revive(List.of(Service.NOMAD));
@@ -273,7 +272,7 @@ class CleanSlateIT {
 
     private static String onClients(Cluster cluster, String script) {
         return cluster.topology().nomadClients().stream()
-                .map(client -> Machine.of(cluster, client)
+                .map(client -> RunningCluster.of(cluster).machines().of(client)
                         .run(Duration.ofSeconds(30), "the script failed", List.of("sh", "-c", script))
                         .strip())
                 .collect(Collectors.joining("\n"));

@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.nonet.client.internal.GoDuration;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.junit.NonetExtension;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
@@ -131,7 +130,7 @@ class EverySettingIT {
         String command =
                 "curl -s --cacert /etc/nonet/tls/ca.pem --cert /etc/nonet/tls/node.pem --key /etc/nonet/tls/node-key.pem https://127.0.0.1:%d/v1/agent/self";
         JsonNode report = new JsonMapper()
-                .readTree(Machine.of(cluster, node)
+                .readTree(RunningCluster.of(cluster).machines().of(node)
                         .exec(
                                 Duration.ofSeconds(30),
                                 List.of("sh", "-c", command.formatted(agent == Agent.CONSUL ? 8501 : 4646)))

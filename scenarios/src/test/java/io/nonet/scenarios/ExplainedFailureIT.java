@@ -5,7 +5,6 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 
 import io.nonet.chaos.Chaos;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.junit.NonetTest;
 import io.nonet.observe.RunFolder;
 import io.nonet.scenarios.workload.JobFile;
@@ -232,7 +231,7 @@ class ExplainedFailureIT {
             run(cluster, "default", "quiet", "", 32, "echo hello; exec sleep 600");
             NodeSpec node = cluster.leaders().nomad();
             Polling.await("its output", LIMIT)
-                    .until(() -> Machine.of(cluster, node)
+                    .until(() -> RunningCluster.of(cluster).machines().of(node)
                             .exec(
                                     LIMIT,
                                     List.of("sh", "-c", "grep -q hello /var/lib/nomad/alloc/*/alloc/logs/app.stdout.0"))

@@ -23,7 +23,6 @@ import io.nonet.client.consul.ServiceRegistration;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.NodeChanges;
-import io.nonet.cluster.Readiness;
 import io.nonet.cluster.internal.Listening;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.docker.internal.DockerProvisioner;
@@ -156,7 +155,7 @@ class ExposeIT {
                         .withLabelFilter(Map.of(Labels.CLUSTER, cluster.name()))
                         .exec())
                 .as("the nodes and the relay")
-                .hasSize(Machine.all(cluster).size() + 1);
+                .hasSize(RunningCluster.of(cluster).machines().all().size() + 1);
 
         int port = payments.getAddress().getPort();
         InetSocketAddress address = cluster.expose("db", db, 5432);
@@ -196,7 +195,7 @@ class ExposeIT {
     @Order(3)
     void isolatingAServiceOfAServerFailsItsChecks(Cluster cluster) {
         NodeSpec server = cluster.node("consul-0");
-        Machine machine = Machine.of(cluster, server);
+        Machine machine = RunningCluster.of(cluster).machines().of(server);
         cluster.shell(server).write("/tmp/own.conf", "events {} http { server { listen 7000; return 200; } }");
         cluster.shell(server).run("nginx -c /tmp/own.conf");
         for (String host : List.of(machine.address(), "127.0.0.1")) {
@@ -227,7 +226,7 @@ class ExposeIT {
         String target = address.getHostString() + ":" + address.getPort();
         assertThat(get(cluster, CLIENT, target)).isEqualTo("paid");
 
-        Readiness.of(cluster).await(LIMIT);
+        RunningCluster.of(cluster).readiness().check().await(LIMIT);
         NodeSpec added = NodeChanges.on(cluster).add(Role.NOMAD_CLIENT);
         assertThat(get(cluster, added.name(), target)).isEqualTo("paid");
         assertThat(get(cluster, CLIENT, target)).isEqualTo("paid");
@@ -278,14 +277,14 @@ class ExposeIT {
     }
 
     private static String get(Cluster cluster, String node, String target) {
-        return Machine.of(cluster, node)
+        return RunningCluster.of(cluster).machines().of(node)
                 .exec(LIMIT, List.of("curl", "-s", "-m", "5", target))
                 .stdout()
                 .strip();
     }
 
     private static ExecResult onClient(Cluster cluster, String script) {
-        return Machine.of(cluster, CLIENT).exec(LIMIT, List.of("sh", "-c", script));
+        return RunningCluster.of(cluster).machines().of(CLIENT).exec(LIMIT, List.of("sh", "-c", script));
     }
 
     private static void await(ThrowingRunnable assertion) {

@@ -8,10 +8,10 @@ import io.nonet.chaos.Chaos;
 import io.nonet.chaos.ClockFault;
 import io.nonet.chaos.CpuStarvationFault;
 import io.nonet.chaos.DiskFault;
-import io.nonet.chaos.Drift;
+import io.nonet.chaos.internal.fault.Drift;
 import io.nonet.chaos.Fault;
 import io.nonet.chaos.FaultException;
-import io.nonet.chaos.FaultInjector;
+import io.nonet.chaos.internal.fault.FaultInjector;
 import io.nonet.chaos.Healed;
 import io.nonet.chaos.Injection;
 import io.nonet.chaos.MachineFault;
@@ -22,7 +22,7 @@ import io.nonet.chaos.ProcessFault.Action;
 import io.nonet.chaos.UnsupportedFaultException;
 import io.nonet.chaos.VacuousFaultException;
 import io.nonet.chaos.link.Effect;
-import io.nonet.chaos.link.LinkControl;
+import io.nonet.chaos.link.internal.LinkControl;
 import io.nonet.chaos.link.Partition;
 import io.nonet.chaos.link.Scope;
 import io.nonet.client.ApiUnreachableException;
@@ -32,9 +32,7 @@ import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.MachineException;
-import io.nonet.cluster.Readiness;
 import io.nonet.cluster.Service;
-import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.docker.internal.SideContainer;
 import io.nonet.junit.NonetTest;
@@ -81,7 +79,7 @@ class FaultsIT {
 
     @AfterEach
     void awaitReady() {
-        Readiness.of(cluster).recover(READY_AGAIN);
+        RunningCluster.of(cluster).readiness().check().recover(READY_AGAIN);
     }
 
     @Test
@@ -104,13 +102,13 @@ class FaultsIT {
     void aWaitGivesAnAgentTheTimeToRestoreItsNodeInTheCatalog() {
         Awaitility.await("the catalog lacks a node").atMost(READY_AGAIN).untilAsserted(() -> {
             cluster.consul().catalog().deregister("nomad-client-0");
-            assertThat(Readiness.of(cluster).problems())
+            assertThat(RunningCluster.of(cluster).readiness().check().problems())
                     .singleElement()
                     .asString()
                     .contains("nomad-client-0");
         });
 
-        assertThat(Readiness.of(cluster).heal(Duration.ofSeconds(10)))
+        assertThat(RunningCluster.of(cluster).readiness().check().heal(Duration.ofSeconds(10)))
                 .as("the time without any help")
                 .isPresent();
 
@@ -121,7 +119,7 @@ class FaultsIT {
     @Test
     void recordsThatAFaultEndedBeforeItWasHealed() {
         ProcessFault pause = new ProcessFault("nomad-client-1", Service.NOMAD, ProcessFault.Action.PAUSE);
-        Runnable resume = () -> Machine.of(cluster, "nomad-client-1").services().resume(Service.NOMAD);
+        Runnable resume = () -> RunningCluster.of(cluster).machines().of("nomad-client-1").services().resume(Service.NOMAD);
 
         assertThat(healedAfter(CUT, () -> {})).containsExactly("healed");
         assertThat(healedAfter(CUT, () -> new LinkControl(cluster).force(Map.of())))
@@ -168,7 +166,7 @@ class FaultsIT {
             cut.heal();
 
             assertThat(slow.awaitEffect()).contains("latency 100 ms");
-            assertThat(FaultInjector.on(cluster).injection(cut.id())).isEmpty();
+            assertThat(new FaultInjector(cluster).injection(cut.id())).isEmpty();
             slow.heal();
             slow.awaitHealed();
         }
@@ -237,7 +235,7 @@ class FaultsIT {
 
     @Test
     void onlyNonetsOwnCommandsControlToxiproxy() {
-        Machine client = Machine.of(cluster, "nomad-client-0");
+        Machine client = RunningCluster.of(cluster).machines().of("nomad-client-0");
         String own = "curl -fs -m 2 http://127.0.0.1:8474/proxies";
         String byAddress = own.replace("127.0.0.1", client.address());
 
@@ -261,7 +259,7 @@ class FaultsIT {
     void restartsAHangingToxiproxy() {
         try (Injection cut = chaos.inject(CUT)) {
             cut.awaitEffect();
-            Machine.of(cluster, "consul-1").services().pause(Service.LINK);
+            RunningCluster.of(cluster).machines().of("consul-1").services().pause(Service.LINK);
 
             cut.heal();
 
@@ -271,7 +269,7 @@ class FaultsIT {
 
     @Test
     void aMachineKeepsItsAddressAndFiles() {
-        Machine machine = Machine.of(cluster, "consul-2");
+        Machine machine = RunningCluster.of(cluster).machines().of("consul-2");
         String address = machine.address();
         machine.exec(COMMAND, List.of("cp", "/etc/hostname", "/var/lib/consul/kept"));
         machine.run(COMMAND, "cannot write to /run", List.of("touch", "/run/forgotten"));
@@ -280,7 +278,7 @@ class FaultsIT {
             down.heal();
             assertThat(down.awaitHealed()).contains(address);
         }
-        Readiness.of(cluster).recover(READY_AGAIN);
+        RunningCluster.of(cluster).readiness().check().recover(READY_AGAIN);
         assertThat(machine.exec(COMMAND, List.of("ls", "/run")).stdout())
                 .contains("lock")
                 .doesNotContain("forgotten");
@@ -294,10 +292,10 @@ class FaultsIT {
     void aConnectionToADeadMachineFailsSoon() {
         // An attempt ends after two SYNs, 3 s. Some attempts by gossip may come first.
         Duration limit = Duration.ofSeconds(3).multipliedBy(4);
-        String dead = Machine.of(cluster, "nomad-client-0").address();
+        String dead = RunningCluster.of(cluster).machines().of("nomad-client-0").address();
         try (Injection down = chaos.inject(new MachineFault("nomad-client-0"))) {
             // Right after the injection: later the kernel itself reports that there is no route.
-            ExecResult probe = Machine.of(cluster, "nomad-server-0")
+            ExecResult probe = RunningCluster.of(cluster).machines().of("nomad-server-0")
                     .exec(
                             limit.plus(COMMAND),
                             List.of(PROBE, Long.toString(limit.toMillis()), "close:" + dead + ":8301"));
@@ -311,14 +309,14 @@ class FaultsIT {
     /** Otherwise Nomad's client could kill a new process that has the id of one of its old plugins. */
     @Test
     void aRestartedClientUsesOtherProcessIds() {
-        Machine machine = Machine.of(cluster, "nomad-client-2");
+        Machine machine = RunningCluster.of(cluster).machines().of("nomad-client-2");
         long before = processId(machine);
         try (Injection down = chaos.inject(new MachineFault("nomad-client-2"))) {
             down.awaitEffect();
             down.heal();
             down.awaitHealed();
         }
-        Readiness.of(cluster).recover(READY_AGAIN);
+        RunningCluster.of(cluster).readiness().check().recover(READY_AGAIN);
 
         long range = Long.parseLong(sh(machine, "cat /proc/sys/kernel/pid_max"));
         assertThat(Math.abs(processId(machine) - before)).isGreaterThan(range / 4);
@@ -326,9 +324,9 @@ class FaultsIT {
 
     @Test
     void healAllFindsFaultsThatNobodyRecorded() {
-        Machine.of(cluster, "consul-0").services().pause(Service.CONSUL);
-        Machine.of(cluster, "nomad-server-0").services().killAndKeepDown(Service.NOMAD);
-        Machine.of(cluster, "consul-1").powerOff();
+        RunningCluster.of(cluster).machines().of("consul-0").services().pause(Service.CONSUL);
+        RunningCluster.of(cluster).machines().of("nomad-server-0").services().killAndKeepDown(Service.NOMAD);
+        RunningCluster.of(cluster).machines().of("consul-1").powerOff();
 
         Healed healed = chaos.healAll();
 
@@ -341,7 +339,7 @@ class FaultsIT {
     /** Each round gives a command another chance to begin at the very moment of the cut. */
     @Test
     void aPowerCutEndsCommandsThatAreJustBeginning() {
-        Machine machine = Machine.of(cluster, "nomad-client-0");
+        Machine machine = RunningCluster.of(cluster).machines().of("nomad-client-0");
         for (int round = 0; round < 3; round++) {
             var begun = new AtomicInteger();
             List<CompletableFuture<Void>> callers = Stream.generate(() -> CompletableFuture.runAsync(
@@ -376,8 +374,8 @@ class FaultsIT {
                 Injection full = chaos.inject(new DiskFault("consul-1", Service.CONSUL, DiskFault.Failure.FULL))) {
             frozen.awaitEffect();
             full.awaitEffect();
-            Machine.of(cluster, "consul-0").powerOff();
-            Machine.of(cluster, "consul-1").powerOff();
+            RunningCluster.of(cluster).machines().of("consul-0").powerOff();
+            RunningCluster.of(cluster).machines().of("consul-1").powerOff();
 
             Healed healed = chaos.healAll();
 
@@ -395,18 +393,18 @@ class FaultsIT {
             for (Injection each : List.of(killed, frozen, full, off)) {
                 each.awaitEffect();
             }
-            assertThat(FaultInjector.on(cluster).drifts(chaos.active()))
+            assertThat(new FaultInjector(cluster).drifts(chaos.active()))
                     .hasSize(4)
                     .noneMatch(Drift::lost);
 
-            Machine.of(cluster, "nomad-server-0").services().start(Service.NOMAD);
-            Machine.of(cluster, "nomad-client-0").services().resume(Service.NOMAD);
-            sh(Machine.of(cluster, "consul-1"), "kill -s KILL -- -$(cat /run/nonet-disk-consul.pid)");
-            Machine.of(cluster, "consul-2").powerOn();
+            RunningCluster.of(cluster).machines().of("nomad-server-0").services().start(Service.NOMAD);
+            RunningCluster.of(cluster).machines().of("nomad-client-0").services().resume(Service.NOMAD);
+            sh(RunningCluster.of(cluster).machines().of("consul-1"), "kill -s KILL -- -$(cat /run/nonet-disk-consul.pid)");
+            RunningCluster.of(cluster).machines().of("consul-2").powerOn();
 
             Awaitility.await("nodes that have lost their faults")
                     .atMost(READY_AGAIN)
-                    .untilAsserted(() -> assertThat(FaultInjector.on(cluster).drifts(chaos.active()))
+                    .untilAsserted(() -> assertThat(new FaultInjector(cluster).drifts(chaos.active()))
                             .hasSize(4)
                             .allMatch(Drift::lost));
         }
@@ -417,14 +415,14 @@ class FaultsIT {
         try (Injection cut = chaos.inject(
                 NetworkFault.of(TWO_NODES, new Scope(Scope.Protocols.UDP, Scope.Services.ALL), new Effect.Drop()))) {
             cut.awaitEffect();
-            Files.delete(ClusterDirectory.of(cluster).faults());
+            Files.delete(RunningCluster.of(cluster).directory().faults());
 
             // Only one of the two nodes drops the datagrams.
-            List<String> adrift = FaultInjector.on(cluster).adrift();
+            List<String> adrift = new FaultInjector(cluster).adrift();
             assertThat(adrift).hasSize(1).isSubsetOf("consul-1", "nomad-client-0");
             assertThat(chaos.healAll().leftovers())
                     .containsExactly("the links of " + adrift.get(0) + " still had faults");
-            assertThat(FaultInjector.on(cluster).adrift()).isEmpty();
+            assertThat(new FaultInjector(cluster).adrift()).isEmpty();
         }
     }
 
@@ -436,7 +434,7 @@ class FaultsIT {
             disk.awaitEffect();
             files.awaitEffect();
             starved.awaitEffect();
-            Files.delete(ClusterDirectory.of(cluster).faults());
+            Files.delete(RunningCluster.of(cluster).directory().faults());
 
             // A server may exit when it cannot write, and is then also reported as down.
             assertThat(chaos.healAll().leftovers())
@@ -475,7 +473,7 @@ class FaultsIT {
 
     @Test
     void aHealedDockerEngineAnswers() {
-        Machine client = Machine.of(cluster, "nomad-client-0");
+        Machine client = RunningCluster.of(cluster).machines().of("nomad-client-0");
         for (Action action : List.of(Action.KILL, Action.PAUSE)) {
             try (Injection injection = chaos.inject(new ProcessFault("nomad-client-0", Service.DOCKERD, action))) {
                 assertThat(injection.awaitEffect()).endsWith("no answer");
@@ -498,7 +496,7 @@ class FaultsIT {
 
     @Test
     void restoresTheLimitOfOpenFiles() {
-        Machine machine = Machine.of(cluster, "consul-1");
+        Machine machine = RunningCluster.of(cluster).machines().of("consul-1");
         String limit = "grep 'open files' /proc/$(cat /etc/service/consul/supervise/pid)/limits";
         String before = sh(machine, limit);
         try (Injection full = chaos.inject(new OpenFilesFault("consul-1", Agent.CONSUL))) {
@@ -511,12 +509,12 @@ class FaultsIT {
 
     @Test
     void cpuStarvationAlsoSlowsTheRestartedAgent() {
-        Machine machine = Machine.of(cluster, "nomad-server-1");
+        Machine machine = RunningCluster.of(cluster).machines().of("nomad-server-1");
         try (Injection starved = chaos.inject(new CpuStarvationFault("nomad-server-1", Agent.NOMAD))) {
             assertThat(starved.awaitEffect()).matches("stopped at (4\\d|50) of 50 looks, .*");
             machine.services().kill(Service.NOMAD);
             starved.awaitEffect();
-            assertThat(FaultInjector.on(cluster).drifts(chaos.active()))
+            assertThat(new FaultInjector(cluster).drifts(chaos.active()))
                     .hasSize(1)
                     .noneMatch(Drift::lost);
             starved.heal();

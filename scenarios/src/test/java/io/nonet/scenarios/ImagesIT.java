@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Readiness;
-import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.docker.internal.HostImages;
@@ -99,7 +97,7 @@ class ImagesIT {
 
     @Test
     void aClientRunsTheStoresLayersAndCannotChangeThem(Cluster cluster) throws IOException, InterruptedException {
-        Machine client = Machine.of(cluster, "node-0");
+        Machine client = RunningCluster.of(cluster).machines().of("node-0");
         buildLayers(cluster);
         assertThat(ClusterImages.of(cluster).provide(ClusterImages.name(image))).isTrue();
         String top = topLayer(client);
@@ -121,7 +119,7 @@ class ImagesIT {
             throws IOException, InterruptedException {
         buildLayers(cluster);
         List<String> search = List.of("grep", "-rlF", "--include=name", image, "/var/lib/nonet-store");
-        Machine client = Machine.of(cluster, "node-0");
+        Machine client = RunningCluster.of(cluster).machines().of("node-0");
 
         try (HostImages host = HostImages.open()) {
             ImageStore.reserve(
@@ -140,7 +138,7 @@ class ImagesIT {
 
     @Test
     void aClientThatIsOffKeepsItsImage(Cluster cluster) throws IOException, InterruptedException {
-        Machine client = Machine.of(cluster, "node-0");
+        Machine client = RunningCluster.of(cluster).machines().of("node-0");
         buildLayers(cluster);
         ClusterImages.of(cluster).provide(ClusterImages.name(image));
 
@@ -154,7 +152,7 @@ class ImagesIT {
             client.powerOn();
         }
 
-        Readiness.of(cluster).recover(Polling.READY_AGAIN);
+        RunningCluster.of(cluster).readiness().check().recover(Polling.READY_AGAIN);
         assertThat(printedBy(cluster)).isEqualTo(LAYERED);
     }
 
@@ -164,7 +162,7 @@ class ImagesIT {
 
         try (HostImages host = HostImages.open()) {
             ImageStore.reserve(
-                    ClusterDirectory.of(cluster).path().resolve("../.."),
+                    RunningCluster.of(cluster).directory().path().resolve("../.."),
                     host,
                     List.of(host.find(ClusterImages.name(image)).orElseThrow()),
                     () -> assertThat(isInUse()).isTrue());
@@ -180,7 +178,7 @@ class ImagesIT {
 
     @Test
     void aDamagedLayerIsUnpackedAgain(Cluster cluster) throws IOException, InterruptedException {
-        Machine client = Machine.of(cluster, "node-0");
+        Machine client = RunningCluster.of(cluster).machines().of("node-0");
         buildLayers(cluster);
         ClusterImages.of(cluster).provide(ClusterImages.name(image));
         shell(
@@ -206,7 +204,7 @@ class ImagesIT {
                 ImageStore.provide(
                         host,
                         host.find(ClusterImages.name(image)).orElseThrow(),
-                        List.of(Machine.of(cluster, "node-0")),
+                        List.of(RunningCluster.of(cluster).machines().of("node-0")),
                         words -> {
                             if (words.endsWith("MB sent")) {
                                 readers.add(command);
@@ -223,7 +221,7 @@ class ImagesIT {
     /** As droplets and the clients of earlier releases get it. */
     @Test
     void aCopyHasTheSameFiles(Cluster cluster) throws IOException, InterruptedException {
-        Machine client = Machine.of(cluster, "node-0");
+        Machine client = RunningCluster.of(cluster).machines().of("node-0");
         buildLayers(cluster);
 
         try (HostImages host = HostImages.open()) {
@@ -307,7 +305,7 @@ class ImagesIT {
     }
 
     private String printedBy(Cluster cluster) {
-        return Machine.of(cluster, "node-0")
+        return RunningCluster.of(cluster).machines().of("node-0")
                 .run(LIMIT, "cannot run the image", List.of("docker", "run", "--rm", "--network=none", image))
                 .strip();
     }

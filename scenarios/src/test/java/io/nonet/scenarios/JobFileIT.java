@@ -87,7 +87,7 @@ class JobFileIT {
                 .isEqualTo("it's: $HOME");
         assertThat(cluster.nomad().inNamespace("team").jobs().read("shop")).isPresent();
 
-        Machine reader = Machine.of(cluster, cluster.topology().nomadServers().get(0));
+        Machine reader = RunningCluster.of(cluster).machines().of(cluster.topology().nomadServers().get(0));
         assertThat(reader.exec(Duration.ofSeconds(20), List.of("ls", "/run")).stdout())
                 .doesNotContain("nonet-job");
     }

@@ -3,7 +3,6 @@ package io.nonet.scenarios;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Readiness;
 import io.nonet.junit.NonetCluster;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
@@ -18,7 +17,7 @@ class NonetClusterIT {
 
     @Test
     void isReadyWhenTheTestStarts() {
-        assertThat(Readiness.of(NONET.cluster()).problems()).isEmpty();
+        assertThat(RunningCluster.of(NONET.cluster()).readiness().check().problems()).isEmpty();
     }
 
     @Test
@@ -45,6 +44,6 @@ class NonetClusterIT {
         } finally {
             System.setProperties(before);
         }
-        assertThat(Readiness.of(running).problems()).isEmpty();
+        assertThat(RunningCluster.of(running).readiness().check().problems()).isEmpty();
     }
 }

@@ -39,7 +39,7 @@ class OfflineIT {
     @Test
     void neitherTasksNorAgentsNorTheEngineGetOut(Cluster cluster) {
         ProgramImage.load(cluster, IMAGE, "/usr/bin/curl");
-        Machine node = Machine.of(cluster, "node-0");
+        Machine node = RunningCluster.of(cluster).machines().of("node-0");
         try (SideContainer listener = SideContainer.start(
                 cluster,
                 "listener",

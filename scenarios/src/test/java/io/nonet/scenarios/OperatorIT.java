@@ -8,9 +8,7 @@ import io.nonet.chaos.Chaos;
 import io.nonet.chaos.Injections;
 import io.nonet.client.nomad.DrainSpec;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Readiness;
 import io.nonet.cluster.Service;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.junit.NonetTest;
 import io.nonet.operator.Operator;
 import io.nonet.scenarios.workload.RunningJob;
@@ -56,7 +54,7 @@ class OperatorIT {
     void stoppedAgentStaysDownUntilItsFaultIsClosed(Cluster cluster) {
         Operator operator = Operator.on(cluster);
         NodeSpec leader = cluster.leaders().consul();
-        var services = Machine.of(cluster, leader).services();
+        var services = RunningCluster.of(cluster).machines().of(leader).services();
 
         try (Injections stopped = operator.stop("leader:consul")) {
             operator.hold(Duration.ofSeconds(3));
@@ -81,7 +79,7 @@ class OperatorIT {
         String id = cut.each().get(0).id();
         assertThat(lines).filteredOn(line -> line.startsWith(id)).hasSizeGreaterThanOrEqualTo(3);
         assertThat(Chaos.on(cluster).active()).isEmpty();
-        assertThat(Readiness.of(cluster).problems()).isEmpty();
+        assertThat(RunningCluster.of(cluster).readiness().check().problems()).isEmpty();
     }
 
     @Test
@@ -106,6 +104,6 @@ class OperatorIT {
         assertThatThrownBy(() -> operator.drain("node-0", "node-7")).isInstanceOf(TopologyException.class);
 
         assertThat(Chaos.on(cluster).active()).isEmpty();
-        assertThat(Readiness.of(cluster).problems()).isEmpty();
+        assertThat(RunningCluster.of(cluster).readiness().check().problems()).isEmpty();
     }
 }

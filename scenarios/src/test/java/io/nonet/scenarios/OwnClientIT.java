@@ -9,8 +9,6 @@ import io.nonet.chaos.Injection;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Endpoint;
 import io.nonet.cluster.NodeChanges;
-import io.nonet.cluster.Readiness;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.junit.NonetTest;
 import io.nonet.scenarios.workload.Polling;
 import java.io.IOException;
@@ -56,20 +54,20 @@ class OwnClientIT {
             assertThat(cluster.consulEndpoint(agent.node().name()).uri()).isEqualTo(agent.uri());
         }
         awaitAnswer(http);
-        Readiness.of(cluster).recover(Polling.READY_AGAIN);
+        RunningCluster.of(cluster).readiness().check().recover(Polling.READY_AGAIN);
         NodeChanges.on(cluster).replace(agent.node(), NodeChanges.Address.NEW, NodeChanges.Data.NONE);
         awaitAnswer(http);
     }
 
     @Test
     void theDefaultClientFindsAnotherServerWithoutBeingTold() {
-        Machine.of(cluster, agent.node()).powerOff();
+        RunningCluster.of(cluster).machines().of(agent.node()).powerOff();
         try {
             await("another leader", LIMIT)
                     .until(() -> !cluster.leaders().consulOfMost().equals(agent.node()));
             await("a write", LIMIT).untilAsserted(() -> cluster.consul().kv().put("written", "elsewhere"));
         } finally {
-            Machine.of(cluster, agent.node()).powerOn();
+            RunningCluster.of(cluster).machines().of(agent.node()).powerOn();
         }
     }
 

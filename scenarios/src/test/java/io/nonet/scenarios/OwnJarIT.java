@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.chaos.Chaos;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Readiness;
 import io.nonet.junit.NonetExtension;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
@@ -87,7 +86,7 @@ class OwnJarIT {
         assertThat(answer(job)).isEqualTo("two");
 
         Chaos.on(cluster).powerOff(job.anyClient()).heal();
-        Readiness.of(cluster).recover(Polling.READY_AGAIN);
+        RunningCluster.of(cluster).readiness().check().recover(Polling.READY_AGAIN);
         Set<String> old = job.runningIds();
         old.forEach(job.nomad().allocations()::stop);
         Polling.await("a new instance", Polling.READY_AGAIN)

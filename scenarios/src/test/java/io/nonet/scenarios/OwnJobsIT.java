@@ -104,7 +104,7 @@ class OwnJobsIT {
                   }
                 }
                 """));
-        Machine client = Machine.of(cluster, "nomad-client-0");
+        Machine client = RunningCluster.of(cluster).machines().of("nomad-client-0");
 
         await("the task's settings", HEALTHY)
                 .untilAsserted(() -> assertThat(client.exec(SOON, List.of("cat", "/run/inherited"))
@@ -116,7 +116,7 @@ class OwnJobsIT {
     @Test
     void tasksOfTwoDriversShareABridgeNetwork(Cluster cluster) {
         DockerClient engine = EngineConnection.open();
-        loadShell(engine, Machine.of(cluster, "nomad-client-0"));
+        loadShell(engine, RunningCluster.of(cluster).machines().of("nomad-client-0"));
         try {
             RunningJob job = RunningJob.run(cluster, job("""
                     count = 2

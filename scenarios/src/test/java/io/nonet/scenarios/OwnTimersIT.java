@@ -10,9 +10,8 @@ import io.nonet.chaos.ProcessFault;
 import io.nonet.chaos.ProcessFault.Action;
 import io.nonet.client.Member;
 import io.nonet.client.MemberStatus;
-import io.nonet.cluster.AgentSystem;
+import io.nonet.cluster.internal.AgentSystem;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Readiness;
 import io.nonet.cluster.Service;
 import io.nonet.junit.NonetExtension;
 import io.nonet.observe.internal.NoteType;
@@ -61,7 +60,7 @@ class OwnTimersIT {
 
     @Test
     void aStoppedServerLeavesAndReturnsWithoutRepair(Cluster cluster) {
-        AgentSystem consul = AgentSystem.consul(cluster);
+        AgentSystem consul = RunningCluster.of(cluster).systems().consul();
         NodeSpec stopped = consul.leader();
         try (var stop = Chaos.on(cluster).inject(new ProcessFault(stopped, Service.CONSUL, Action.STOP))) {
             stop.awaitEffect();
@@ -72,13 +71,13 @@ class OwnTimersIT {
             assertThat(consul.timers().raftMultiplier()).isEqualTo(3);
             assertThat(consul.timers().stabilization()).hasSeconds(4);
         }
-        assertThat(Readiness.of(cluster).heal(READY_AGAIN)).isPresent();
+        assertThat(RunningCluster.of(cluster).readiness().check().heal(READY_AGAIN)).isPresent();
     }
 
     /** The member misses the news that it leaves, and so never refutes it. The long suspicion keeps it from failing meanwhile. */
     @Test
     void aMemberThatIsOnlyShownAsLeavingIsNoGap(Cluster cluster) {
-        AgentSystem consul = AgentSystem.consul(cluster);
+        AgentSystem consul = RunningCluster.of(cluster).systems().consul();
         NodeSpec leader = consul.leader();
         NodeSpec cutOff = consul.follower().orElseThrow();
         long start = cluster.timeline().nanos();
@@ -91,7 +90,7 @@ class OwnTimersIT {
             }
         }
 
-        assertThat(Readiness.of(cluster).heal(READY_AGAIN))
+        assertThat(RunningCluster.of(cluster).readiness().check().heal(READY_AGAIN))
                 .as("the time without a join")
                 .isEmpty();
 
@@ -103,19 +102,19 @@ class OwnTimersIT {
 
     @Test
     void aClientThatHasDrainedItselfNeedsRepair(Cluster cluster) {
-        AgentSystem nomad = AgentSystem.nomad(cluster);
+        AgentSystem nomad = RunningCluster.of(cluster).systems().nomad();
         assertThat(nomad.timers().raftMultiplier()).isEqualTo(2);
         assertThat(nomad.timers().heartbeatGrace()).hasSeconds(45);
         assertThat(nomad.timers().drainDeadline()).contains(Duration.ofSeconds(40));
 
-        nomad.restart(nomad.follower().orElseThrow());
+        RunningCluster.of(cluster).restarts().restart(nomad, nomad.follower().orElseThrow());
 
-        assertThat(Readiness.of(cluster).heal(READY_AGAIN)).isEmpty();
+        assertThat(RunningCluster.of(cluster).readiness().check().heal(READY_AGAIN)).isEmpty();
     }
 
     @Test
     void aResetKeepsTheUsersScheduler(Cluster cluster) {
-        assertThat(AgentSystem.nomad(cluster).removeLeftovers(Map.of())).isEmpty();
+        assertThat(NomadReset.run(cluster)).isEmpty();
         assertThat(cluster.nomad().operator().schedulerConfiguration().memoryOversubscriptionEnabled())
                 .isTrue();
     }

@@ -7,7 +7,6 @@ import static org.junit.platform.testkit.engine.EventConditions.event;
 import static org.junit.platform.testkit.engine.EventConditions.test;
 
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Readiness;
 import io.nonet.junit.NonetExtension;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
@@ -197,7 +196,7 @@ class RecordedTestIT {
         @Test
         void passes(Cluster cluster) {
             FOLDERS.put("passes", folder.path());
-            assertThat(Readiness.of(cluster).problems()).isEmpty();
+            assertThat(RunningCluster.of(cluster).readiness().check().problems()).isEmpty();
         }
 
         @Test

@@ -6,9 +6,7 @@ import static io.nonet.scenarios.workload.Polling.READY_AGAIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.nomad.NodeStub;
-import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Readiness;
 import io.nonet.junit.NonetExtension;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
@@ -41,8 +39,8 @@ class RestartedClientIT {
         NodeSpec client = cluster.topology().nomadClients().getFirst();
         NodeStub before = cluster.nomad().nodes().current(client.name()).orElseThrow();
 
-        AgentSystem.nomad(cluster).restart(client);
-        Readiness.of(cluster).await(READY_AGAIN);
+        RunningCluster.of(cluster).restarts().restart(RunningCluster.of(cluster).systems().nomad(), client);
+        RunningCluster.of(cluster).readiness().check().await(READY_AGAIN);
 
         NodeStub after = cluster.nomad().nodes().current(client.name()).orElseThrow();
         assertThat(after.modifyIndex()).isGreaterThan(before.modifyIndex());

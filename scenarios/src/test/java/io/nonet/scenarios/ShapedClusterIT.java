@@ -18,7 +18,6 @@ import io.nonet.client.nomad.NodeStub;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.Service;
-import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Evidence;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.junit.NonetExtension;
@@ -161,7 +160,7 @@ class ShapedClusterIT {
                                         .formatted(i, urls.get(i)))
                                 .collect(Collectors.joining(", "))));
 
-        String leader = "\"" + Machine.of(cluster, "core-0").address();
+        String leader = "\"" + RunningCluster.of(cluster).machines().of("core-0").address();
         assertThat(printed.replace("\n", ""))
                 .isEqualTo((leader + ":8300\"").repeat(3) + (leader + ":4647\"").repeat(4));
     }
@@ -181,7 +180,7 @@ class ShapedClusterIT {
 
     @Test
     void theHostAndOtherNodesGetNoPlainAccess(Cluster cluster) throws Exception {
-        Machine east = Machine.of(cluster, "east-0");
+        Machine east = RunningCluster.of(cluster).machines().of("east-0");
         String curl = "curl -fs --max-time 2 http://" + east.address() + ":%d/v1/status/leader";
         for (int port : List.of(8500, 4646)) {
             assertThat(shell(cluster, "east-0", curl.formatted(port)).succeeded())
@@ -229,7 +228,7 @@ class ShapedClusterIT {
     void withoutARightTokenNothingIsAllowed(Cluster cluster) throws IOException {
         ConsulClient ofAgent = cluster.consul()
                 .withToken(Files.readString(
-                        ClusterDirectory.of(cluster).token(Agent.CONSUL).resolveSibling("nomad-on-east-0")));
+                        RunningCluster.of(cluster).directory().token(Agent.CONSUL).resolveSibling("nomad-on-east-0")));
         cluster.consul().kv().put("shop/level", "info");
 
         assertThat(cluster.consul().withToken("").catalog().services()).isEmpty();
@@ -257,7 +256,7 @@ class ShapedClusterIT {
     @Test
     void noTokenIsInRecordsOrProcessLists(Cluster cluster, RunFolder folder) throws IOException {
         List<String> secrets = new ArrayList<>();
-        for (Path file : files(ClusterDirectory.of(cluster).token(Agent.NOMAD).getParent())) {
+        for (Path file : files(RunningCluster.of(cluster).directory().token(Agent.NOMAD).getParent())) {
             assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
             secrets.add(Files.readString(file));
         }
@@ -308,6 +307,6 @@ class ShapedClusterIT {
     }
 
     private static ExecResult shell(Cluster cluster, String node, String script) {
-        return Machine.of(cluster, node).exec(LIMIT, List.of("sh", "-c", script));
+        return RunningCluster.of(cluster).machines().of(node).exec(LIMIT, List.of("sh", "-c", script));
     }
 }

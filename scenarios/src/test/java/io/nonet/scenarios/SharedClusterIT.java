@@ -7,7 +7,6 @@ import io.nonet.chaos.Chaos;
 import io.nonet.chaos.Injection;
 import io.nonet.client.RaftServer;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Readiness;
 import io.nonet.cluster.internal.ProvisionedCluster;
 import io.nonet.docker.internal.DockerProvisioner;
 import io.nonet.junit.NonetTest;
@@ -175,7 +174,7 @@ class SharedClusterIT {
 
             cluster.shell(cluster.leaders().consul()).run("consul operator raft remove-peer -id=" + follower.id());
 
-            assertThat(Readiness.of(cluster).problems()).isNotEmpty();
+            assertThat(RunningCluster.of(cluster).readiness().check().problems()).isNotEmpty();
         }
     }
 

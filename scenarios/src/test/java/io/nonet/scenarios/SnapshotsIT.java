@@ -3,11 +3,10 @@ package io.nonet.scenarios;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.nomad.Variable;
-import io.nonet.cluster.AgentSystem;
+import io.nonet.cluster.internal.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.Snapshots;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.junit.NonetTest;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Observation.StepStage;
@@ -27,16 +26,16 @@ class SnapshotsIT {
     @Test
     void areSavedAndRestoredAlthoughTheLeaderIsLost(Cluster cluster, @TempDir Path folder) {
         // Nomad saves a snapshot without asking its followers.
-        deposeTheLeaderDuring(cluster, AgentSystem.consul(cluster), "snapshot save");
-        AgentSystem.all(cluster).forEach(system -> deposeTheLeaderDuring(cluster, system, "snapshot restore"));
+        deposeTheLeaderDuring(cluster, RunningCluster.of(cluster).systems().consul(), "snapshot save");
+        RunningCluster.of(cluster).systems().all().forEach(system -> deposeTheLeaderDuring(cluster, system, "snapshot restore"));
         write(cluster, "saved");
-        Snapshots.on(cluster).save(folder);
+        ClusterSnapshots.on(cluster).save(folder);
         write(cluster, "later");
 
-        Snapshots.on(cluster).restore(folder, Snapshots.ForeignJobs.STARTED);
+        ClusterSnapshots.on(cluster).restore(folder, Snapshots.ForeignJobs.STARTED);
 
         assertThat(failed).as("commands that failed").hasSizeGreaterThanOrEqualTo(3);
-        assertThat(cluster.shell(AgentSystem.consul(cluster).servers().get(0)).run("consul kv get key"))
+        assertThat(cluster.shell(RunningCluster.of(cluster).systems().consul().servers().get(0)).run("consul kv get key"))
                 .contains("saved");
         assertThat(cluster.nomad().variables().read("key").map(Variable::items)).contains(Map.of("key", "saved"));
     }
@@ -54,20 +53,20 @@ class SnapshotsIT {
                 if (step.stage() == StepStage.FAILED) {
                     failed.add(step.description());
                 }
-                frozen.forEach(node -> Machine.of(cluster, node).services().resume(service));
+                frozen.forEach(node -> RunningCluster.of(cluster).machines().of(node).services().resume(service));
                 frozen.clear();
                 if (first.getAndSet(false)) {
                     system.servers().stream()
                             .filter(node -> !step.description().startsWith("on " + node.name() + ":"))
                             .forEach(frozen::add);
-                    frozen.forEach(node -> Machine.of(cluster, node).services().pause(service));
+                    frozen.forEach(node -> RunningCluster.of(cluster).machines().of(node).services().pause(service));
                 }
             }
         });
     }
 
     private static void write(Cluster cluster, String value) {
-        cluster.shell(AgentSystem.consul(cluster).servers().get(0)).run("consul kv put key " + value);
+        cluster.shell(RunningCluster.of(cluster).systems().consul().servers().get(0)).run("consul kv put key " + value);
         cluster.nomad().variables().put("key", Map.of("key", value));
     }
 }

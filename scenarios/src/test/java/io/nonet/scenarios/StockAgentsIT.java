@@ -189,7 +189,7 @@ class StockAgentsIT {
         Topology topology = cluster.topology();
         Map<String, String> own = report(
                 kind.agent,
-                Machine.of(cluster, kind.node(topology)),
+                RunningCluster.of(cluster).machines().of(kind.node(topology)),
                 "--cacert $NOMAD_CACERT --cert $NOMAD_CLIENT_CERT --key $NOMAD_CLIENT_KEY "
                         + (kind.agent == Agent.CONSUL ? "$CONSUL_HTTP_ADDR" : "$NOMAD_ADDR"));
         Map<String, String> stock = reference(

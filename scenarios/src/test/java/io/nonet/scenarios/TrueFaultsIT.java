@@ -15,7 +15,6 @@ import io.nonet.chaos.link.Partition;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Endpoint;
 import io.nonet.cluster.Service;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.junit.NonetExtension;
 import io.nonet.operator.Operator;
 import io.nonet.scenarios.workload.JobFile;
@@ -99,7 +98,7 @@ class TrueFaultsIT {
         RunningJob web = RunningJob.deploy(cluster, WEB);
         NodeSpec client = web.anyClient();
         List<Supplier<Injections>> ways = List.of(
-                () -> new Injections(List.of(Chaos.on(cluster).isolate(client))),
+                () -> InjectionGroup.of(List.of(Chaos.on(cluster).isolate(client))),
                 () -> Operator.on(cluster).isolate(client.name()));
 
         for (Supplier<Injections> isolate : ways) {
@@ -119,7 +118,7 @@ class TrueFaultsIT {
     @Test
     void aGroupThatIsIsolatedLosesItsCallersAndKeepsItsOwnCalls(Cluster cluster) {
         RunningJob web = RunningJob.deploy(cluster, WEB);
-        String peer = Machine.of(cluster, "nomad-client-1").address();
+        String peer = RunningCluster.of(cluster).machines().of("nomad-client-1").address();
 
         try (ServiceTraffic traffic = web.traffic("/");
                 Injections cut = Operator.on(cluster).isolate("nomad-client")) {
@@ -156,7 +155,7 @@ class TrueFaultsIT {
                         "$s = IO::Socket::INET->new(Listen => 1, LocalPort => 7000); $c = $s->accept; sleep"));
         cluster.shell(peer)
                 .run(inBackground("1 until $c = IO::Socket::INET->new(\"%s:7000\"); <$c>"
-                        .formatted(Machine.of(cluster, agent.node()).address())));
+                        .formatted(RunningCluster.of(cluster).machines().of(agent.node()).address())));
         Supplier<String> peers = () -> cluster.shell(peer).run("ss -Htn state established dport = :7000");
         await("a connection between two nodes", SOON).until(() -> !peers.get().isBlank());
 
@@ -297,7 +296,7 @@ class TrueFaultsIT {
             DataInputStream input = new DataInputStream(socket.getInputStream());
             assertThat(input.readNBytes(input.readUnsignedShort()))
                     .endsWith(InetAddress.getByName(
-                                    Machine.of(cluster, "consul-0").address())
+                                    RunningCluster.of(cluster).machines().of("consul-0").address())
                             .getAddress());
         }
     }

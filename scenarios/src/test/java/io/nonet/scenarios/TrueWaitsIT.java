@@ -11,7 +11,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.nonet.chaos.Chaos;
 import io.nonet.chaos.Injection;
 import io.nonet.client.nomad.Allocation;
-import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.LateChecks;
@@ -169,7 +168,7 @@ class TrueWaitsIT {
             second = await("another leader", LIMIT).until(() -> leaderByApi(cluster), found -> !found.equals(first));
         }
         await("three voters", LIMIT)
-                .until(() -> AgentSystem.nomad(cluster).configuration(second).servers().stream()
+                .until(() -> RunningCluster.of(cluster).systems().nomad().configuration(second).servers().stream()
                                 .filter(server -> server.voter())
                                 .count()
                         == 3);
@@ -182,8 +181,8 @@ class TrueWaitsIT {
     private static NodeSpec leaderByApi(Cluster cluster) {
         String address =
                 cluster.nomad().api().get("/v1/status/leader").send().json().asText();
-        return AgentSystem.nomad(cluster).servers().stream()
-                .filter(server -> address.startsWith(Machine.of(cluster, server).address() + ":"))
+        return RunningCluster.of(cluster).systems().nomad().servers().stream()
+                .filter(server -> address.startsWith(RunningCluster.of(cluster).machines().of(server).address() + ":"))
                 .findFirst()
                 .orElseGet(() -> leaderByApi(cluster));
     }
@@ -242,11 +241,11 @@ class TrueWaitsIT {
         LateChecks atTheEnd = LateChecks.of(cluster.name()).orElseThrow();
         String script = "until [ -e /tmp/crash-now ]; do sleep 0.1; done; rm /tmp/crash-now; exit 3";
         RunningJob job = RunningJob.deploy(cluster, new ShellJob("unheard", QUICK, ONCE, script).file());
-        Machine client = Machine.of(cluster, job.anyClient());
+        Machine client = RunningCluster.of(cluster).machines().of(job.anyClient());
 
         cluster.topology()
                 .nomadServers()
-                .forEach(server -> Machine.of(cluster, server).services().killAndKeepDown(Service.NOMAD));
+                .forEach(server -> RunningCluster.of(cluster).machines().of(server).services().killAndKeepDown(Service.NOMAD));
         client.run(
                 LIMIT,
                 "no crash",

@@ -1,7 +1,7 @@
 package io.nonet.chaos.internal;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.topology.Driver;
 import java.time.Duration;
@@ -29,7 +29,7 @@ public final class ProgramImage {
         List<String> command = List.of("bash", "-c", MAKE, "bash", image, String.join(" ", programs));
         Parallel.forEach(
                 cluster.topology().nomadClients(Driver.DOCKER),
-                client -> Machine.of(cluster, client)
+                client -> RunningCluster.of(cluster).machines().of(client)
                         .run(Duration.ofMinutes(3), "cannot make the image " + image, command));
     }
 }

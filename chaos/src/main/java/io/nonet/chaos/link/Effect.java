@@ -5,22 +5,11 @@ import static java.util.Objects.requireNonNull;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonTypeName;
-import io.nonet.chaos.link.Probe.Kind;
-import io.nonet.chaos.link.Probe.Method;
-import io.nonet.chaos.link.Probe.Result;
-import io.nonet.chaos.link.Toxiproxy.Toxic;
-import io.nonet.topology.Link;
 import io.nonet.topology.TopologyException;
 import java.time.Duration;
-import java.util.Map;
-import java.util.Optional;
-import java.util.function.Predicate;
 
 /**
  * What a network fault does to the traffic.
- *
- * <p>Each effect is one record: the toxic that changes TCP connections, and the probes that show the effect. {@link LinkControl} has the
- * packet filter rules that change datagrams.
  */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
 @JsonSubTypes({
@@ -39,9 +28,6 @@ public sealed interface Effect {
 
     /** The smallest delay in milliseconds that can be measured reliably. */
     int LEAST_MILLIS = 20;
-
-    /** The time that a probe should take on a slow link: far longer than without the fault, but short enough to wait for. */
-    Duration SLOW_PROBE = Duration.ofSeconds(1);
 
     private static void checkMeasurable(String what, Duration time) {
         if (time.toMillis() < LEAST_MILLIS) {
@@ -76,43 +62,9 @@ public sealed interface Effect {
         return this instanceof Drop || this instanceof Refuse;
     }
 
-    /**
-     * The toxic that causes this effect in one direction of a connection; empty if none does. For this package only.
-     *
-     * @param fault the fault's id
-     * @param stream the direction: "upstream" or "downstream"
-     */
-    default Optional<Toxic> toxic(String fault, String stream) {
-        return Optional.empty();
-    }
-
-    /**
-     * The probe that shows this effect on a TCP link, with the result that it must have; empty if none does. {@link LinkProof} runs it.
-     * For this package only.
-     *
-     * @param partition tells whether the fault affects the requests on this link, the answers, or both
-     */
-    default Map<Probe, Predicate<Result>> tcpProbe(Link link, Partition partition) {
-        return Map.of();
-    }
-
-    /** The probe that shows this effect on datagrams. Called only for effects that affect datagrams. For this package only. */
-    default Map<Probe, Predicate<Result>> udpProbe(Link link) {
-        return Map.of(new Probe(link, Method.DATAGRAMS, 3), result -> result.answers() == 0);
-    }
-
     /** Drops all traffic silently. Agents notice it only by their own time-outs, and a connection that outlasts it goes on. */
     @JsonTypeName("drop")
     record Drop() implements Effect {
-        @Override
-        public Map<Probe, Predicate<Result>> tcpProbe(Link link, Partition partition) {
-            if (partition.hitsRequests(link)) {
-                return Map.of(new Probe(link, Method.HELLO, 0), result -> result.kind() == Kind.SILENT);
-            }
-            // Only answers are lost: the agent gets the hello, and may close the connection.
-            boolean losesAnswer = partition.hitsAnswers(link) && Probe.answersHello(link.port());
-            return Probe.helloIf(losesAnswer, link, 0, result -> result.kind() != Kind.DATA);
-        }
 
         @Override
         public String toString() {
@@ -126,11 +78,6 @@ public sealed interface Effect {
      */
     @JsonTypeName("refuse")
     record Refuse() implements Effect {
-        @Override
-        public Map<Probe, Predicate<Result>> tcpProbe(Link link, Partition partition) {
-            Probe hello = new Probe(link, Method.HELLO, 0);
-            return partition.hitsRequests(link) ? Map.of(hello, hello::isRefusedBy) : Map.of();
-        }
 
         @Override
         public String toString() {
@@ -168,36 +115,6 @@ public sealed interface Effect {
             }
         }
 
-        /**
-         * The delay that a probe must show. If the jitter is as large as the latency, some data is not delayed at all, but most of it is
-         * delayed by at least half of the latency.
-         */
-        private Duration leastDelay() {
-            Duration half = latency.dividedBy(2);
-            Duration least = latency.minus(jitter);
-            return least.compareTo(half) > 0 ? least : half;
-        }
-
-        @Override
-        public Optional<Toxic> toxic(String fault, String stream) {
-            return Toxic.of(
-                    fault, "latency", stream, Map.of("latency", latency.toMillis(), "jitter", jitter.toMillis()));
-        }
-
-        @Override
-        public Map<Probe, Predicate<Result>> tcpProbe(Link link, Partition partition) {
-            boolean delaysHello = partition.hitsRequests(link);
-            boolean delaysAnswer = partition.hitsAnswers(link) && Probe.answersHello(link.port());
-            Duration least = leastDelay().multipliedBy(delaysHello && delaysAnswer ? 2 : 1);
-            return Probe.helloIf(delaysHello || delaysAnswer, link, 0, result -> result.tookAtLeast(least));
-        }
-
-        /** Only the datagram is delayed, never its answer. */
-        @Override
-        public Map<Probe, Predicate<Result>> udpProbe(Link link) {
-            return Map.of(new Probe(link, Method.TIMED_DATAGRAM, 1), result -> result.tookAtLeast(leastDelay()));
-        }
-
         @Override
         public String toString() {
             return "latency " + latency.toMillis() + " ms, jitter " + jitter.toMillis() + " ms";
@@ -211,23 +128,9 @@ public sealed interface Effect {
      */
     @JsonTypeName("bandwidth")
     record Bandwidth(int kilobytesPerSecond) implements Effect {
-        /** A probe may be a bit faster than expected: Toxiproxy keeps the rate only on average, and catches up after it slept too long. */
-        private static final double LEAST_SHARE = 0.9;
 
         public Bandwidth {
             checkRange("bandwidth", kilobytesPerSecond, 1, 1000, "kB/s");
-        }
-
-        @Override
-        public Optional<Toxic> toxic(String fault, String stream) {
-            return Toxic.of(fault, "bandwidth", stream, Map.of("rate", (long) kilobytesPerSecond));
-        }
-
-        @Override
-        public Map<Probe, Predicate<Result>> tcpProbe(Link link, Partition partition) {
-            int bytes = (int) Math.min(LARGE, kilobytesPerSecond * SLOW_PROBE.toMillis());
-            Duration least = Duration.ofMillis(Math.round(LEAST_SHARE * bytes / kilobytesPerSecond));
-            return Probe.helloIf(partition.hitsRequests(link), link, bytes, result -> result.tookAtLeast(least));
         }
 
         @Override
@@ -265,21 +168,6 @@ public sealed interface Effect {
         }
 
         @Override
-        public Optional<Toxic> toxic(String fault, String stream) {
-            Map<String, Long> attributes =
-                    Map.of("average_size", (long) bytes, "size_variation", 0L, "delay", micros(pause));
-            return Toxic.of(fault, "slicer", stream, attributes);
-        }
-
-        @Override
-        public Map<Probe, Predicate<Result>> tcpProbe(Link link, Partition partition) {
-            long pieces = Math.min(LARGE / bytes, SLOW_PROBE.toNanos() / pause.toNanos() + 1);
-            Duration least = pause.multipliedBy(pieces - 1);
-            return Probe.helloIf(
-                    partition.hitsRequests(link), link, (int) (pieces * bytes), result -> result.tookAtLeast(least));
-        }
-
-        @Override
         public String toString() {
             return "slices of " + bytes + " bytes, " + micros(pause) + " µs apart";
         }
@@ -292,22 +180,9 @@ public sealed interface Effect {
      */
     @JsonTypeName("limit-data")
     record LimitData(int bytes) implements Effect {
-        /** The bytes by which a probe exceeds the limit, so that its end does not get through. */
-        private static final int EXCESS = 2000;
 
         public LimitData {
             checkRange("limit", bytes, 0, 50_000, "bytes");
-        }
-
-        @Override
-        public Optional<Toxic> toxic(String fault, String stream) {
-            return Toxic.of(fault, "limit_data", stream, Map.of("bytes", (long) bytes));
-        }
-
-        @Override
-        public Map<Probe, Predicate<Result>> tcpProbe(Link link, Partition partition) {
-            boolean shows = partition.hitsRequests(link) && Probe.answersHello(link.port());
-            return Probe.helloIf(shows, link, bytes + EXCESS, result -> result.kind() == Kind.CLOSED);
         }
 
         @Override
@@ -334,18 +209,6 @@ public sealed interface Effect {
         }
 
         @Override
-        public Optional<Toxic> toxic(String fault, String stream) {
-            return Toxic.of(fault, "slow_close", stream, Map.of("delay", delay.toMillis()));
-        }
-
-        @Override
-        public Map<Probe, Predicate<Result>> tcpProbe(Link link, Partition partition) {
-            return partition.hitsAnswers(link)
-                    ? Map.of(new Probe(link, Method.CLOSE, 0), result -> result.tookAtLeast(delay))
-                    : Map.of();
-        }
-
-        @Override
         public String toString() {
             return "slow close, " + delay.toMillis() + " ms";
         }
@@ -358,26 +221,9 @@ public sealed interface Effect {
      */
     @JsonTypeName("loss")
     record Loss(int percent) implements Effect {
-        /**
-         * The number of datagrams that a probe should lose on average. The result may differ by four standard deviations, which 1 run in
-         * 15 000 exceeds. With 20 it is then still more than 0.
-         */
-        private static final int AVERAGE_LOST = 20;
-
-        private static final int DEVIATIONS = 4;
 
         public Loss {
             checkRange("loss", percent, 1, 100, "percent");
-        }
-
-        @Override
-        public Map<Probe, Predicate<Result>> udpProbe(Link link) {
-            int datagrams = AVERAGE_LOST * 100 / percent;
-            double share = percent / 100.0;
-            double deviation = Math.sqrt(datagrams * share * (1 - share));
-            return Map.of(
-                    new Probe(link, Method.DATAGRAMS, datagrams),
-                    result -> Math.abs(datagrams - result.answers() - datagrams * share) <= DEVIATIONS * deviation);
         }
 
         @Override

@@ -59,30 +59,30 @@ public record LinkFault(Partition partition, Scope scope, Effect effect) {
                 .forEach(topology::node);
     }
 
-    boolean hitsTcp() {
+    public boolean hitsTcp() {
         return scope.tcp() && effect.hitsTcp();
     }
 
-    boolean hitsUdp() {
+    public boolean hitsUdp() {
         return scope.udp() && effect.hitsUdp();
     }
 
     /** Whether it delays datagrams. This needs netem, which not every kernel has. */
-    boolean delaysUdp() {
+    public boolean delaysUdp() {
         return hitsUdp() && effect instanceof Effect.Latency;
     }
 
     /** Whether the packet filter drops datagrams for it. */
-    boolean dropsUdp() {
+    public boolean dropsUdp() {
         return hitsUdp() && !delaysUdp();
     }
 
-    LinkFault tcpOnly() {
+    public LinkFault tcpOnly() {
         return new LinkFault(partition, new Scope(Scope.Protocols.TCP, scope.services()), effect);
     }
 
     /** The affected links on which nodes send each other gossip datagrams. */
-    Stream<Link> gossipLinks(Topology topology) {
+    public Stream<Link> gossipLinks(Topology topology) {
         return partition.waysBetweenNodes().stream().flatMap(way -> {
             NodeSpec to = topology.node(way.to());
             boolean nomad = topology.node(way.from()).is(Role.NOMAD_SERVER) && to.is(Role.NOMAD_SERVER);
@@ -90,36 +90,5 @@ public record LinkFault(Partition partition, Scope scope, Effect effect) {
                     .filter(port -> (port == Port.CONSUL_SERF ? topology.hasConsul() : nomad) && scope.includes(port))
                     .map(port -> new Link(way.from(), to, port));
         });
-    }
-
-    /** Whether this fault may change the result of a probe. */
-    boolean hits(Probe probe) {
-        // A connection needs both directions. The answers to datagrams are never affected by a fault.
-        Link link = probe.link();
-        boolean hit = partition.hitsRequests(link) || (probe.tcp() && partition.hitsAnswers(link));
-        return hit && (probe.tcp() ? hitsTcp() : hitsUdp()) && scope.includes(link.port());
-    }
-
-    /**
-     * Whether a probe cannot show another effect because of this fault. A latency or a loss cannot be measured where this fault cuts the
-     * link or drops datagrams. A cut can always be seen.
-     */
-    boolean hides(Effect other, Probe probe) {
-        return hits(probe) && !other.cuts() && (effect.cuts() || effect instanceof Effect.Loss);
-    }
-
-    /**
-     * Whether this fault changes a probe's result in the same way as another effect, so that the probe does not prove the other one. A cut
-     * looks like another cut or like lost datagrams, and a delay like another delay.
-     */
-    boolean explains(Effect other, Probe probe) {
-        return hits(probe)
-                && (other.cuts()
-                        ? effect.cuts() || effect instanceof Effect.Loss
-                        : effect.getClass() == other.getClass() || (delays(effect) && delays(other)));
-    }
-
-    private static boolean delays(Effect effect) {
-        return !effect.cuts() && !(effect instanceof Effect.LimitData) && !(effect instanceof Effect.Loss);
     }
 }

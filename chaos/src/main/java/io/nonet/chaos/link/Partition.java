@@ -165,17 +165,17 @@ public record Partition(String description, Set<Way> ways) {
     }
 
     /** Whether it affects what a link's connecting node sends. */
-    boolean hitsRequests(Link link) {
+    public boolean hitsRequests(Link link) {
         return ways.contains(new Way(link.from(), link.to().name()));
     }
 
     /** Whether it affects what a link's connecting node receives. */
-    boolean hitsAnswers(Link link) {
+    public boolean hitsAnswers(Link link) {
         return ways.contains(new Way(link.to().name(), link.from()));
     }
 
     /** The directions without those from and to the host, which exchanges no datagrams with agents. */
-    Set<Way> waysBetweenNodes() {
+    public Set<Way> waysBetweenNodes() {
         return ways.stream()
                 .filter(way -> !way.from().equals(Link.HOST) && !way.to().equals(Link.HOST))
                 .collect(Collectors.toCollection(LinkedHashSet::new));

@@ -39,7 +39,7 @@ public record Scope(Protocols protocols, Services services) {
         return protocols != Protocols.TCP;
     }
 
-    boolean includes(Port port) {
+    public boolean includes(Port port) {
         // The name of a port begins with that of the agent, such as CONSUL_RPC.
         return services == Services.ALL || port.name().startsWith(services.name());
     }

@@ -1,8 +1,8 @@
 /**
  * Network faults: partitions, latency, loss and others, applied to the links between nodes.
  *
- * <p>{@link io.nonet.chaos.link.LinkFault} describes a fault, {@link io.nonet.chaos.link.LinkControl} applies and removes it, and
- * {@link io.nonet.chaos.link.LinkProof} verifies both.
+ * <p>{@link io.nonet.chaos.link.LinkFault} describes a fault, {@link io.nonet.chaos.link.internal.LinkControl} applies and removes it, and
+ * {@link io.nonet.chaos.link.internal.LinkProof} verifies both.
  */
 @NullMarked
 package io.nonet.chaos.link;

@@ -1,14 +1,14 @@
 package io.nonet.operator.internal;
 
 import io.nonet.chaos.ActiveFault;
-import io.nonet.chaos.Drift;
+import io.nonet.chaos.internal.fault.Drift;
 import io.nonet.chaos.Fault;
-import io.nonet.chaos.FaultInjector;
+import io.nonet.chaos.internal.fault.FaultInjector;
 import io.nonet.chaos.MachineFault;
 import io.nonet.chaos.ProcessFault;
 import io.nonet.chaos.link.Scope;
 import io.nonet.chaos.link.Way;
-import io.nonet.cluster.AgentSystem;
+import io.nonet.cluster.internal.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
@@ -34,7 +34,7 @@ public record FaultsInPlace(List<ActiveFault> faults, List<String> warnings) {
 
     /** Asks the machines, and none of their agents. Asks nothing if no fault is active. */
     static FaultsInPlace of(Cluster cluster) {
-        FaultInjector injector = FaultInjector.on(cluster);
+        FaultInjector injector = new FaultInjector(cluster);
         List<ActiveFault> active = injector.active();
         if (active.isEmpty()) {
             return NONE;
@@ -104,7 +104,7 @@ public record FaultsInPlace(List<ActiveFault> faults, List<String> warnings) {
 
     /** Returns the faults that block the connections of a caller to a service. A connection needs both directions. */
     List<ActiveFault> cutting(String caller, NodeSpec node, Service service) {
-        return matching(fault -> FaultInjector.linksOf(fault)
+        return matching(fault -> fault.linkFault()
                         .filter(links -> links.effect().cuts() && links.scope().protocols() != Scope.Protocols.UDP)
                         .isPresent()
                 && covers(fault, service)
@@ -142,7 +142,7 @@ public record FaultsInPlace(List<ActiveFault> faults, List<String> warnings) {
     }
 
     private static boolean covers(Fault fault, Service service) {
-        return FaultInjector.linksOf(fault)
+        return fault.linkFault()
                 .map(links -> links.scope().services())
                 .filter(services ->
                         services == Scope.Services.ALL || services.name().equals(service.name()))
@@ -160,7 +160,7 @@ public record FaultsInPlace(List<ActiveFault> faults, List<String> warnings) {
     }
 
     private static Set<Way> ways(Fault fault) {
-        return FaultInjector.linksOf(fault)
+        return fault.linkFault()
                 .map(links -> links.partition().ways())
                 .orElse(Set.of());
     }

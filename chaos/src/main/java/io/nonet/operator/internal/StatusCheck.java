@@ -1,20 +1,18 @@
 package io.nonet.operator.internal;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static io.nonet.operator.internal.CheckedStatus.SILENT;
 import static io.nonet.operator.internal.CheckedStatus.UNKNOWN;
 import static io.nonet.operator.internal.FaultsInPlace.named;
 import static java.util.Objects.requireNonNull;
 
-import io.nonet.chaos.FaultInjector;
-import io.nonet.cluster.AgentSystem;
+import io.nonet.chaos.internal.fault.FaultInjector;
+import io.nonet.cluster.internal.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.cluster.Readiness;
 import io.nonet.cluster.Service;
-import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Lease;
 import io.nonet.cluster.internal.Machine;
-import io.nonet.cluster.internal.Operations;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.ProvisionedCluster;
 import io.nonet.cluster.internal.UnfinishedOperation;
@@ -88,14 +86,14 @@ public final class StatusCheck {
                 () -> votes.putAll(asksAgents ? votes() : Map.of()),
                 () -> refused.set(RefusedCalls.read(
                         cluster.topology(),
-                        up.stream().map(node -> Machine.of(cluster, node)).toList())),
+                        up.stream().map(node -> RunningCluster.of(cluster).machines().of(node)).toList())),
                 () -> vault(up, hasCertificate).ifPresent(vault::add)));
 
         if (up.isEmpty()
-                && Machine.all(cluster).size() == nodes.size()
+                && RunningCluster.of(cluster).machines().all().size() == nodes.size()
                 && nodes.stream().allMatch(node -> node.silence().isEmpty())) {
             problems.add("All its machines are down. Start them with ./nonet start" + nameOption + ".");
-        } else if (isComplete && Machine.all(cluster).isEmpty()) {
+        } else if (isComplete && RunningCluster.of(cluster).machines().all().isEmpty()) {
             problems.add("All its machines are gone, as after a removal that did not finish. ./nonet down" + nameOption
                     + " removes the rest.");
         } else {
@@ -108,11 +106,11 @@ public final class StatusCheck {
             // What takes a whole system away comes before what is wrong with single nodes.
             problems.addAll(0, lostQuorums(votes));
         }
-        Operations.of(cluster).unfinished().forEach(operation -> problems.add(problem(operation)));
+        RunningCluster.of(cluster).operations().unfinished().forEach(operation -> problems.add(problem(operation)));
         if (!problems.isEmpty() && hasCertificate) {
             boolean isPartlyOff = isComplete
                     && !up.isEmpty()
-                    && up.size() < Machine.all(cluster).size()
+                    && up.size() < RunningCluster.of(cluster).machines().all().size()
                     && nodes.stream().allMatch(node -> node.silence().isEmpty());
             advice(allAnswer, isPartlyOff).ifPresent(problems::add);
         }
@@ -133,7 +131,7 @@ public final class StatusCheck {
     public CheckedStatus ofReady(Instant expires) {
         List<NodeSpec> all = cluster.topology().nodes();
         Map<Agent, List<String>> voters = new EnumMap<>(Agent.class);
-        for (AgentSystem system : AgentSystem.all(cluster)) {
+        for (AgentSystem system : RunningCluster.of(cluster).systems().all()) {
             voters.put(
                     system.agent(),
                     system.servers().stream().map(NodeSpec::name).toList());
@@ -155,7 +153,7 @@ public final class StatusCheck {
             return Optional.of("Its certificates have expired. Renew them with ./nonet start" + nameOption + ".");
         }
         try {
-            ClusterDirectory.of(cluster).read();
+            RunningCluster.of(cluster).directory().read();
             return Optional.empty();
         } catch (EnvironmentUnusableException e) {
             return Optional.of(String.valueOf(e.getMessage()));
@@ -173,7 +171,7 @@ public final class StatusCheck {
                 && lostQuorums(votes).isEmpty()
                 && silentVault.isEmpty()
                 && systems.stream().noneMatch(system -> system.hasCutOffAgent(nodes))) {
-            List<String> unready = Readiness.of(cluster).problems();
+            List<String> unready = RunningCluster.of(cluster).readiness().check().problems();
             return unready.isEmpty()
                     ? problems
                     : unready.stream().map(this::withCause).toList();
@@ -230,7 +228,7 @@ public final class StatusCheck {
     }
 
     private Optional<String> advice(boolean allAnswer, boolean isPartlyOff) {
-        int active = FaultInjector.on(cluster).active().size();
+        int active = new FaultInjector(cluster).active().size();
         if (active > 0) {
             return Optional.of(active + (active == 1 ? " active fault" : " active faults") + "; see ./nonet faults"
                     + nameOption + ".");
@@ -238,7 +236,7 @@ public final class StatusCheck {
         if (isPartlyOff) {
             return Optional.of("./nonet start" + nameOption + " starts the machines that are off.");
         }
-        return allAnswer && Readiness.of(cluster).needsJoin()
+        return allAnswer && RunningCluster.of(cluster).readiness().check().needsJoin()
                 ? Optional.of("Gossip may not fix this by itself. ./nonet heal --wait" + nameOption
                         + " makes the agents join again.")
                 : Optional.empty();
@@ -247,7 +245,7 @@ public final class StatusCheck {
     /** The votes in Consul and Nomad, in this order. */
     public Map<Agent, Votes> votes() {
         Map<Agent, Votes> votes = new EnumMap<>(Agent.class);
-        Parallel.byItem(systems, check -> check.system().votes())
+        Parallel.byItem(systems, check -> RunningCluster.of(cluster).quorums().votes(check.system()))
                 .forEach((check, own) -> votes.put(check.system().agent(), own));
         return votes;
     }
@@ -292,20 +290,20 @@ public final class StatusCheck {
         return cluster.topology().nodes().stream()
                 .map(node -> new NodeStatus(
                         node,
-                        Machine.find(cluster, node).map(Machine::address).orElse("-"),
+                        RunningCluster.of(cluster).machines().find(node).map(Machine::address).orElse("-"),
                         up.contains(node),
                         Optional.ofNullable(
                                 agents.getOrDefault(Agent.CONSUL, Map.of()).get(node)),
                         Optional.ofNullable(
                                 agents.getOrDefault(Agent.NOMAD, Map.of()).get(node)),
-                        Machine.find(cluster, node).flatMap(Machine::silence)))
+                        RunningCluster.of(cluster).machines().find(node).flatMap(Machine::silence)))
                 .toList();
     }
 
     /** The nodes whose machines exist and are up. */
     private List<NodeSpec> nodesUp() {
-        List<Machine> off = Machine.allOff(cluster);
-        return Machine.all(cluster).stream()
+        List<Machine> off = RunningCluster.of(cluster).machines().allOff();
+        return RunningCluster.of(cluster).machines().all().stream()
                 .filter(machine -> !off.contains(machine))
                 .map(Machine::node)
                 .toList();
@@ -316,7 +314,7 @@ public final class StatusCheck {
             String status = !hasCertificate
                     ? UNKNOWN
                     : isVaultSilenced(node) ? SILENT : cluster.vault().status();
-            return new AgentStatus(Machine.of(cluster, node).vault(), false, status);
+            return new AgentStatus(RunningCluster.of(cluster).machines().of(node).vault(), false, status);
         });
     }
 

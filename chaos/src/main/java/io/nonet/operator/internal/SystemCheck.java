@@ -1,5 +1,6 @@
 package io.nonet.operator.internal;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static io.nonet.operator.internal.CheckedStatus.SILENT;
 import static io.nonet.operator.internal.CheckedStatus.UNKNOWN;
 import static io.nonet.operator.internal.FaultsInPlace.named;
@@ -7,11 +8,10 @@ import static io.nonet.operator.internal.FaultsInPlace.named;
 import io.nonet.chaos.ActiveFault;
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.NodeStub;
-import io.nonet.cluster.AgentSystem;
+import io.nonet.cluster.internal.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NoAgreedLeaderException;
-import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.operator.internal.CheckedStatus.AgentStatus;
 import io.nonet.operator.internal.CheckedStatus.NodeStatus;
@@ -55,7 +55,7 @@ public final class SystemCheck {
     }
 
     static List<SystemCheck> of(Cluster cluster, FaultsInPlace faults) {
-        return AgentSystem.all(cluster).stream()
+        return RunningCluster.of(cluster).systems().all().stream()
                 .map(system -> new SystemCheck(cluster, faults, system))
                 .toList();
     }
@@ -190,7 +190,7 @@ public final class SystemCheck {
         }
         if (status.startsWith("ready, ")) {
             return Optional.of("the client is " + status
-                    + (ClusterDirectory.of(cluster).readDrained().contains(node.name())
+                    + (RunningCluster.of(cluster).directory().readDrained().contains(node.name())
                             ? "; nonet heal --name " + cluster.name() + " ends the drain"
                             : ""));
         }

@@ -1,7 +1,7 @@
 package io.nonet.bench;
 
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.ClusterLauncher;
+import io.nonet.cluster.internal.ClusterLauncher;
 import io.nonet.cluster.internal.LaunchFailure;
 import io.nonet.cluster.internal.Provisioner;
 import io.nonet.observe.Timeline;

@@ -1,5 +1,6 @@
 package io.nonet.bench;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static io.nonet.scenarios.assertions.NonetAssertions.assertThat;
 import static io.nonet.scenarios.workload.Polling.READY_AGAIN;
 import static io.nonet.scenarios.workload.Polling.await;
@@ -9,8 +10,6 @@ import io.nonet.chaos.Chaos;
 import io.nonet.chaos.Injection;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Readiness;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.junit.NonetExtension;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.RunningJob;
@@ -191,7 +190,7 @@ final class CallBench {
             NodeSpec client = spareClient(cluster);
             Callable<Boolean> answers = () -> cluster.consul(client).agent().self() != null
                     && cluster.nomad(client).agent().self() != null;
-            run("one command on a node", () -> Machine.of(cluster, client).exec(READY_AGAIN, List.of("true")));
+            run("one command on a node", () -> RunningCluster.of(cluster).machines().of(client).exec(READY_AGAIN, List.of("true")));
             run("leaders", () -> cluster.leaders().consul());
             run("healAll with nothing to heal", chaos::healAll);
             run("isHealthy", () -> assertThat(cluster).isHealthy());
@@ -203,7 +202,7 @@ final class CallBench {
                             ::close);
             run("kill: close", time("kill", () -> chaos.kill(client, Agent.CONSUL))::close, answers);
             run("powerOff: close", time("powerOff", () -> chaos.powerOff(client))::close, answers);
-            Readiness.of(cluster).recover(READY_AGAIN);
+            RunningCluster.of(cluster).readiness().check().recover(READY_AGAIN);
             NodeSpec leader = cluster.leaders().nomad();
             Injection killed = chaos.kill(leader, Agent.NOMAD);
             run(

@@ -1,5 +1,6 @@
 package io.nonet.bench;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
@@ -11,7 +12,6 @@ import io.nonet.chaos.ServiceFault;
 import io.nonet.chaos.link.Partition;
 import io.nonet.client.nomad.Jobs;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Readiness;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Waiting;
@@ -67,7 +67,7 @@ record FaultBench(Cluster cluster, Figures figures) {
         partition("all links", Partition.split(all.stream().map(List::of).toList()));
         plainRules(cluster.topology().nodes().get(0));
         // Not await: after a short cut, gossip may show a server as leaving for good. Gossip says why.
-        Readiness.of(cluster).recover(Duration.ofMinutes(2));
+        RunningCluster.of(cluster).readiness().check().recover(Duration.ofMinutes(2));
     }
 
     private void startService() {
@@ -132,7 +132,7 @@ record FaultBench(Cluster cluster, Figures figures) {
     /** Cuts one node off as a simple firewall script would do it. */
     private void plainRules(NodeSpec node) {
         String drop = "table inet nonet_bench {\n chain in {\n type filter hook input priority -200\n ip saddr "
-                + Machine.of(cluster, node).address() + "/24 drop\n }\n}\n";
+                + RunningCluster.of(cluster).machines().of(node).address() + "/24 drop\n }\n}\n";
         Timeline timeline = cluster.timeline();
         long start = timeline.nanos();
         nft(node, drop);
@@ -141,7 +141,7 @@ record FaultBench(Cluster cluster, Figures figures) {
     }
 
     private void nft(NodeSpec node, String script) {
-        Machine.of(cluster, node).run(COMMAND_LIMIT, "cannot load plain rules", List.of("nft", script));
+        RunningCluster.of(cluster).machines().of(node).run(COMMAND_LIMIT, "cannot load plain rules", List.of("nft", script));
     }
 
     private void millis(String name, long nanos) {
@@ -154,8 +154,8 @@ record FaultBench(Cluster cluster, Figures figures) {
      */
     private void openConnection(int runs) {
         List<NodeSpec> clients = cluster.topology().nomadClients();
-        Machine from = Machine.of(cluster, clients.get(0));
-        Machine to = Machine.of(cluster, clients.get(1));
+        Machine from = RunningCluster.of(cluster).machines().of(clients.get(0));
+        Machine to = RunningCluster.of(cluster).machines().of(clients.get(1));
         from.write(List.of(program("talk")));
         to.write(List.of(program("echo")));
         to.services().stop(Service.NOMAD);

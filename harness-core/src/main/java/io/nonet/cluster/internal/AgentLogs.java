@@ -1,7 +1,6 @@
 package io.nonet.cluster.internal;
 
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.ClusterParts;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
@@ -50,7 +49,7 @@ public final class AgentLogs {
                 cluster.topology().agents().stream().filter(node::runs).toList();
         String since = TIME.format(
                 cluster.timeline().instant().minusNanos(cluster.timeline().nanos()));
-        List<String> logs = Machine.find(cluster, node)
+        List<String> logs = RunningCluster.of(cluster).machines().find(node)
                 .map(machine -> read(cluster, machine, agents, since))
                 .orElse(List.of());
         for (int i = 0; i < Math.min(agents.size(), logs.size()); i++) {
@@ -73,7 +72,7 @@ public final class AgentLogs {
             }
             // Only a container has logs while it is off.
             return agents.stream()
-                    .filter(any -> ClusterParts.of(cluster)
+                    .filter(any -> RunningCluster.of(cluster)
                             .provisioner()
                             .place()
                             .name()

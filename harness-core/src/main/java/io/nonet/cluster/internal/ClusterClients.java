@@ -3,9 +3,7 @@ package io.nonet.cluster.internal;
 import io.nonet.client.UnexpectedAnswerException;
 import io.nonet.client.consul.ConsulClient;
 import io.nonet.client.nomad.NomadClient;
-import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.ClusterParts;
 import io.nonet.cluster.Service;
 import io.nonet.observe.Observation;
 import io.nonet.topology.Agent;
@@ -25,7 +23,7 @@ public final class ClusterClients {
     public static final String ANY_SERVER = "";
 
     private final Cluster cluster;
-    private final ClusterCredentials credentials;
+    
     private final Map<String, ConsulClient> consul = new ConcurrentHashMap<>();
     private final Map<String, NomadClient> nomad = new ConcurrentHashMap<>();
     private final Set<List<String>> warnedOfFields = ConcurrentHashMap.newKeySet();
@@ -34,30 +32,26 @@ public final class ClusterClients {
 
     private record IncompleteAnswer(long nanos, UnexpectedAnswerException failure) {}
 
-    public ClusterClients(Cluster cluster, ClusterCredentials credentials) {
+    public ClusterClients(Cluster cluster) {
         this.cluster = cluster;
-        this.credentials = credentials;
-    }
-
-    public static ClusterClients of(Cluster cluster) {
-        return ClusterParts.of(cluster).clients();
+        
     }
 
     public ConsulClient consul(String node) {
-        ClusterParts.of(cluster).require(Agent.CONSUL);
+        RunningCluster.of(cluster).currentTopology().require(Agent.CONSUL);
         return consul.computeIfAbsent(
                 node,
-                key -> ConsulClient.atFirstOf(() -> addresses(key, Agent.CONSUL), credentials.tls())
-                        .withToken(credentials.operatorToken(Agent.CONSUL).orElse(""))
+                key -> ConsulClient.atFirstOf(() -> addresses(key, Agent.CONSUL), RunningCluster.of(cluster).credentials().tls())
+                        .withToken(RunningCluster.of(cluster).credentials().operatorToken(Agent.CONSUL).orElse(""))
                         .reportingMissingFields(() -> version(key, Agent.CONSUL), this::recordIncomplete));
     }
 
     public NomadClient nomad(String node) {
-        ClusterParts.of(cluster).require(Agent.NOMAD);
+        RunningCluster.of(cluster).currentTopology().require(Agent.NOMAD);
         return nomad.computeIfAbsent(
                 node,
-                key -> NomadClient.atFirstOf(() -> addresses(key, Agent.NOMAD), credentials.tls())
-                        .withToken(credentials.operatorToken(Agent.NOMAD).orElse(""))
+                key -> NomadClient.atFirstOf(() -> addresses(key, Agent.NOMAD), RunningCluster.of(cluster).credentials().tls())
+                        .withToken(RunningCluster.of(cluster).credentials().operatorToken(Agent.NOMAD).orElse(""))
                         .reportingMissingFields(() -> version(key, Agent.NOMAD), this::recordIncomplete));
     }
 
@@ -75,20 +69,20 @@ public final class ClusterClients {
         }
         List<NodeSpec> servers = cluster.topology().nodes(agent.servers());
         List<NodeSpec> existing = servers.stream()
-                .filter(server -> Machine.find(cluster, server).isPresent())
+                .filter(server -> RunningCluster.of(cluster).machines().find(server).isPresent())
                 .toList();
         return existing.isEmpty()
                 ? servers
                 : new ServerOrder(
                                 existing,
                                 Service.of(agent),
-                                ClusterDirectory.of(cluster).readFaults())
+                                RunningCluster.of(cluster).directory().readFaults())
                         .bestFirst(avoided);
     }
 
     public List<URI> addresses(String node, Agent agent) {
         return asked(node, agent).stream()
-                .map(new AgentSystem(cluster, agent)::url)
+                .map(asked -> RunningCluster.of(cluster).machines().of(asked).url(agent))
                 .toList();
     }
 
@@ -121,13 +115,13 @@ public final class ClusterClients {
 
     /** For a cluster whose ACLs you have turned on yourself: the clients that you get from now on have this token. Earlier ones do not. */
     public void useOperatorToken(Agent agent, String secret) {
-        credentials.useOperatorToken(agent, secret);
+        RunningCluster.of(cluster).credentials().useOperatorToken(agent, secret);
         forgetClients();
     }
 
     /** From now on the agents have these files, or are getting them. */
     public void follow(AgentSecurity files) {
-        credentials.follow(files);
+        RunningCluster.of(cluster).credentials().follow(files);
         forgetClients();
     }
 

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import io.nonet.client.MutualTls;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.ClusterParts;
 import io.nonet.topology.Agent;
 import io.nonet.topology.internal.Components;
 import io.nonet.topology.internal.TokenNames;
@@ -28,10 +27,6 @@ public final class ClusterCredentials {
     public ClusterCredentials(Cluster cluster, ClusterDirectory directory) {
         this.cluster = cluster;
         this.directory = directory;
-    }
-
-    public static ClusterCredentials of(Cluster cluster) {
-        return ClusterParts.of(cluster).credentials();
     }
 
     public Optional<String> operatorToken(Agent agent) {

@@ -8,8 +8,6 @@ import static java.util.Objects.requireNonNullElse;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.nonet.cluster.Cluster;
-import io.nonet.cluster.ClusterParts;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.support.internal.FileErrors;
 import io.nonet.observe.internal.OwnerOnly;
@@ -65,10 +63,6 @@ public record ClusterDirectory(Path path) {
     public static ClusterDirectory of(Path workingDirectory, String cluster) {
         return new ClusterDirectory(
                 workingDirectory.toAbsolutePath().normalize().resolve(".nonet").resolve(cluster));
-    }
-
-    public static ClusterDirectory of(Cluster cluster) {
-        return ClusterParts.of(cluster).directory();
     }
 
     public Path ca() {

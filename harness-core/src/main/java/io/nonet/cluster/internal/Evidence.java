@@ -67,7 +67,7 @@ public final class Evidence {
         faults.addAll(RecentFaults.of(timeline.snapshot(), activeFaults(cluster), timeline.nanos()));
         ClusterState state = StateReader.read(cluster);
         Redaction redaction =
-                timeline.redaction().and(ClusterDirectory.of(cluster).secrets());
+                timeline.redaction().and(RunningCluster.of(cluster).directory().secrets());
         List<Allocation> worst = state.worstFirst().stream()
                 .limit(TaskFolder.MOST_ALLOCATIONS)
                 .map(ClusterState.Scoped::value)
@@ -81,7 +81,7 @@ public final class Evidence {
 
     private static List<RecordedFault> activeFaults(Cluster cluster) {
         try {
-            return ClusterDirectory.of(cluster).readFaults();
+            return RunningCluster.of(cluster).directory().readFaults();
         } catch (EnvironmentUnusableException e) {
             // The timeline has those of this run.
             return List.of();
@@ -110,7 +110,7 @@ public final class Evidence {
                 cluster.topology().nodes(),
                 node -> collect(
                         cluster.topology(),
-                        Machine.of(cluster, node),
+                        RunningCluster.of(cluster).machines().of(node),
                         folder,
                         cluster.timeline().redaction()));
     }

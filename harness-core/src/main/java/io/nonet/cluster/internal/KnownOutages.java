@@ -1,6 +1,5 @@
 package io.nonet.cluster.internal;
 
-import io.nonet.cluster.Cluster;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
 import io.nonet.topology.Link;
@@ -13,11 +12,16 @@ import java.util.List;
  * {@link io.nonet.cluster.internal.TimeoutRetry} does not wait for such a service.
  */
 public final class KnownOutages {
-    private KnownOutages() {}
+
+private final CurrentTopology topology;
+private final Machines machines;
+private final ClusterDirectory directory;
+
+public KnownOutages(CurrentTopology topology, Machines machines, ClusterDirectory directory) { this.topology = topology; this.machines = machines; this.directory = directory; }
 
     /** Whether the host can expect no answer from a service. */
-    public static boolean isExplained(Cluster cluster, NodeSpec node, Service service) {
-        return isExplained(cluster, Link.HOST, node, service);
+    public boolean isExplained(NodeSpec node, Service service) {
+        return isExplained(Link.HOST, node, service);
     }
 
     /**
@@ -25,22 +29,22 @@ public final class KnownOutages {
      *
      * @param caller the name of a node, or {@link Link#HOST}
      */
-    public static boolean isExplained(Cluster cluster, String caller, NodeSpec node, Service service) {
-        return ClusterDirectory.of(cluster).readFaults().stream()
+    public boolean isExplained(String caller, NodeSpec node, Service service) {
+        return directory.readFaults().stream()
                         .anyMatch(fault -> fault.silences(caller, node, service))
-                || Machine.find(cluster, node)
+                || machines.find(node)
                         .map(machine -> !machine.isUp() || isHalted(status(machine, service)))
                         .orElse(true);
     }
 
     /** See {@link Readiness#halted}. */
-    public static List<String> halted(Cluster cluster, Machine machine) {
+    public List<String> halted(Machine machine) {
         String node = machine.node().name();
         if (!machine.isUp()) {
             return machine.silence().isPresent() ? List.of() : List.of(node + " is off");
         }
         List<String> halted = new ArrayList<>();
-        for (Service service : Service.of(cluster.topology(), machine.node())) {
+        for (Service service : Service.of(topology.get(), machine.node())) {
             String status = status(machine, service);
             if (isHalted(status) && !status.contains("want up")) {
                 halted.add(node + "/" + service.label() + (status.startsWith("down:") ? " is down" : " is frozen"));

@@ -1,21 +1,16 @@
 package io.nonet.cluster.internal;
 
-import io.nonet.cluster.Cluster;
-import io.nonet.cluster.ClusterParts;
+import java.util.stream.Collectors;
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
 import io.nonet.stream.internal.Streams;
 import io.nonet.topology.Agent;
-import io.nonet.topology.NodeSpec;
 import io.nonet.topology.config.internal.MachineFile;
 import java.io.InputStream;
 import java.net.URI;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -26,64 +21,7 @@ import java.util.function.Supplier;
  * <p>Thread-safe. Every call has a time limit, which is longer on slow hosts; see {@link HostSpeed}. A call that fails throws a
  * {@link MachineException}.
  */
-public interface Machine {
-    /**
-     * The machine of a node.
-     *
-     * @throws io.nonet.topology.TopologyException if there is no such node; the message lists the nodes
-     * @throws MachineException if the machine no longer exists
-     */
-    static Machine of(Cluster cluster, String node) {
-        return find(cluster, cluster.topology().node(node))
-                .orElseThrow(() -> new MachineException(
-                        node,
-                        "its machine no longer exists; nonet node replace " + node + " --name " + cluster.name()
-                                + " makes a new one"));
-    }
-
-    static Machine of(Cluster cluster, NodeSpec node) {
-        return of(cluster, node.name());
-    }
-
-    /** The machine that runs the cluster's Vault. */
-    static Machine ofVault(Cluster cluster) {
-        return of(cluster, ClusterParts.of(cluster).vaultNode());
-    }
-
-    /** The machine of a node; empty if it no longer exists. */
-    static Optional<Machine> find(Cluster cluster, NodeSpec node) {
-        return ClusterParts.of(cluster).findMachine(node);
-    }
-
-    /** All machines that exist, in node order. */
-    static List<Machine> all(Cluster cluster) {
-        return cluster.topology().nodes().stream()
-                .flatMap(node -> find(cluster, node).stream())
-                .toList();
-    }
-
-    /** The machines that are off, in node order. */
-    static List<Machine> allOff(Cluster cluster) {
-        return Parallel.byItem(all(cluster), Machine::isUp).entrySet().stream()
-                .filter(isUp -> !isUp.getValue())
-                .map(Map.Entry::getKey)
-                .toList();
-    }
-
-    /** The longest {@linkplain #roundTrip round trip} to a machine. */
-    static Duration longestRoundTrip(Cluster cluster) {
-        return all(cluster).stream()
-                .map(Machine::roundTrip)
-                .max(Comparator.naturalOrder())
-                .orElse(Duration.ZERO);
-    }
-
-    /** The sum of all machines' {@linkplain #timeStalled stalls}. While it grows, a late answer says nothing about the cluster. */
-    static Duration totalTimeStalled(Cluster cluster) {
-        return all(cluster).stream().map(Machine::timeStalled).reduce(Duration.ZERO, Duration::plus);
-    }
-
-    NodeSpec node();
+public interface Machine extends CommandRunner {
 
     /** The address by which other nodes reach it. */
     String address();
@@ -110,27 +48,6 @@ public interface Machine {
      */
     default Supplier<Optional<Streams>> network() {
         throw new MachineException(node().name(), "has no way to the cluster's network");
-    }
-
-    /**
-     * Runs a command as root, without a shell, and waits for its end.
-     *
-     * @throws MachineException if the machine is down, or the command does not end in time
-     */
-    ExecResult exec(Duration limit, List<String> command);
-
-    /**
-     * Runs a command that has to succeed, and returns what it printed.
-     *
-     * @param problem what it means if it fails, such as {@code cannot read /etc/hosts}
-     * @throws MachineException if it fails, with the problem and the end of its output; or as {@link #exec} does
-     */
-    default String run(Duration limit, String problem, List<String> command) {
-        ExecResult result = exec(limit, command);
-        if (!result.succeeded()) {
-            throw new MachineException(node().name(), problem + ": the command " + result.ending());
-        }
-        return result.stdout();
     }
 
     /** Writes files that belong to root. Creates missing folders and replaces existing files. */
@@ -206,11 +123,6 @@ public interface Machine {
     /** Starts the machine and returns once it is up; its services may still be starting. Does nothing if it is up. */
     void powerOn();
 
-    /** The speed of the machine's host, measured by the commands that this process has run on it. */
-    default HostSpeed hostSpeed() {
-        return HostSpeed.USUAL;
-    }
-
     /** How long a message takes from this computer to the machine and back; zero if its ports are published here, or it was not reached yet. */
     default Duration roundTrip() {
         return Duration.ZERO;
@@ -224,7 +136,13 @@ public interface Machine {
         return Duration.ZERO;
     }
 
-    default ServiceControl services() {
-        return new RunitServices(this);
+default ServiceControl services() { return new RunitServices(this); }
+
+    /** The address of an agent's API, as this host reaches it. */
+    default URI url(Agent agent) { return agent == Agent.CONSUL ? consul() : nomad().orElseThrow(); }
+
+    /** A sentence with the last lines of a log. Without duplicates: an agent that crashes logs the same at each start. */
+    default String endOfLog(Service service) {
+        return log(service, 10).lines().filter(line -> !line.isBlank()).distinct().collect(Collectors.joining("\n    ", "Its log ends with:\n    ", ""));
     }
 }

@@ -62,7 +62,7 @@ public final class NodeCopy {
     }
 
     public static NodeCopy on(Cluster cluster, NodeSpec node) {
-        return new NodeCopy(Machine.of(cluster, node));
+        return new NodeCopy(RunningCluster.of(cluster).machines().of(node));
     }
 
     /**

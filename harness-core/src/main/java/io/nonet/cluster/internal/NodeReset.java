@@ -54,7 +54,7 @@ public final class NodeReset {
     /** Takes note of the machines of a cluster that no test has used yet. */
     public static NodeReset ofNew(Cluster cluster) {
         return new NodeReset(Parallel.byItem(
-                cluster.topology().nodes(), node -> run(Machine.of(cluster, node), "entries\n", List.of())));
+                cluster.topology().nodes(), node -> run(RunningCluster.of(cluster).machines().of(node), "entries\n", List.of())));
     }
 
     /**
@@ -66,7 +66,7 @@ public final class NodeReset {
     public List<String> run(Cluster cluster) {
         return Parallel.map(
                         List.copyOf(atLaunch.keySet()),
-                        node -> reset(Machine.of(cluster, node.name()), atLaunch.getOrDefault(node, List.of())))
+                        node -> reset(RunningCluster.of(cluster).machines().of(node.name()), atLaunch.getOrDefault(node, List.of())))
                 .stream()
                 .flatMap(List::stream)
                 .toList();

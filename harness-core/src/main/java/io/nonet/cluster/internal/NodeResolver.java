@@ -1,6 +1,5 @@
 package io.nonet.cluster.internal;
 
-import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.NoAgreedLeaderException;
@@ -39,10 +38,6 @@ public final class NodeResolver {
         this.systems = systems;
     }
 
-    public static NodeResolver of(Cluster cluster) {
-        return new NodeResolver(cluster, agent -> AgentSystem.of(cluster, agent));
-    }
-
     /** Like {@link Cluster#nodes}, with the role by which each was chosen. A node comes once for each such role. */
     public List<NamedNode> resolve(List<String> lists) {
         for (String list : lists) {
@@ -63,7 +58,7 @@ public final class NodeResolver {
             throw new TopologyException(word, "a node", "none")
                     .saying("cluster " + cluster.name() + " has no " + word + ".");
         }
-        new Procedure(cluster)
+        RunningCluster.of(cluster).procedure()
                 .step(
                         "resolve " + word + " to "
                                 + names(meant.stream().map(NamedNode::node).toList()),
@@ -135,7 +130,7 @@ public final class NodeResolver {
         ServerOrder order = new ServerOrder(
                 topology.nodes(agent.servers()),
                 Service.of(agent),
-                ClusterDirectory.of(cluster).readFaults());
+                RunningCluster.of(cluster).directory().readFaults());
         return order.bestFirst(Optional.empty()).stream()
                 .filter(followers(agent)::contains)
                 .filter(server ->

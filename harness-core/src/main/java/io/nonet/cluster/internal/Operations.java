@@ -1,11 +1,8 @@
 package io.nonet.cluster.internal;
 
-import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.ClusterParts;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.NotReadyException;
-import io.nonet.cluster.Readiness;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.Quorum.Absence;
 import io.nonet.topology.Agent;
@@ -36,6 +33,12 @@ import java.util.function.Function;
  * <p>Run one operation at a time. Example: {@code cluster.operations().forced(() -> NodeChanges.on(cluster).wipe(servers))}.
  */
 public final class Operations {
+
+
+    /** Gossip may take 90 s to forget an address. Then a server needs 10 s for its vote. */
+    private static final Duration TO_BE_READY = Duration.ofMinutes(3);
+
+
     /** A server that has just come back gets its vote after 10 s, at the next of autopilot's checks, which are 10 s apart. */
     private static final Duration FOR_A_VOTE = Duration.ofSeconds(25);
 
@@ -51,16 +54,12 @@ public final class Operations {
 
     public Operations(Cluster cluster) {
         this.cluster = cluster;
-        this.procedure = new Procedure(cluster);
-    }
-
-    public static Operations of(Cluster cluster) {
-        return ClusterParts.of(cluster).operations();
+        this.procedure = RunningCluster.of(cluster).procedure();
     }
 
     /** The operations that have begun and not ended, oldest first; also one that is running now. */
     public List<UnfinishedOperation> unfinished() {
-        return ClusterDirectory.of(cluster).readUnfinished();
+        return RunningCluster.of(cluster).directory().readUnfinished();
     }
 
     /** The operations that were begun on this object's cluster, such as {@code rotate ca}. No reset undoes them. */
@@ -98,7 +97,7 @@ public final class Operations {
                 refuse(
                         "An operation on cluster " + cluster.name() + " is unfinished: " + other + ".",
                         "Finish it first: " + other.commandLine(cluster.name()) + ". If that is not possible, delete "
-                                + ClusterDirectory.of(cluster).unfinished() + ".");
+                                + RunningCluster.of(cluster).directory().unfinished() + ".");
             }
         }
         whole = Optional.of(operation);
@@ -109,7 +108,7 @@ public final class Operations {
             whole = Optional.empty();
             if (hasBegun) {
                 hasBegun = false;
-                ClusterDirectory.of(cluster)
+                RunningCluster.of(cluster).directory()
                         .writeUnfinished(unfinished().stream()
                                 .map(UnfinishedOperation::abandoned)
                                 .toList());
@@ -128,7 +127,7 @@ public final class Operations {
         asOne(operation, () -> {
             checks.run();
             if (!isPart && !isForced) {
-                led.addAll(AgentSystem.all(cluster));
+                led.addAll(RunningCluster.of(cluster).systems().all());
                 led.removeAll(leaderless(led));
             }
             noteLastingChange(operation.toString());
@@ -146,13 +145,13 @@ public final class Operations {
         UnfinishedOperation operation = whole.orElseThrow().running(isForced);
         List<UnfinishedOperation> all = new ArrayList<>(without(operation));
         all.add(operation);
-        ClusterDirectory.of(cluster).writeUnfinished(all);
+        RunningCluster.of(cluster).directory().writeUnfinished(all);
         hasBegun = true;
     }
 
     /** Records that nothing is left to do for the subjects of an operation. */
     public void end(UnfinishedOperation operation) {
-        ClusterDirectory.of(cluster).writeUnfinished(without(operation));
+        RunningCluster.of(cluster).directory().writeUnfinished(without(operation));
     }
 
     private List<UnfinishedOperation> without(UnfinishedOperation done) {
@@ -165,7 +164,7 @@ public final class Operations {
      */
     public void restarting(Map<NodeSpec, List<Service>> services, Runnable restart) {
         List<AgentSystem> led = new ArrayList<>();
-        for (AgentSystem system : AgentSystem.all(cluster)) {
+        for (AgentSystem system : RunningCluster.of(cluster).systems().all()) {
             List<NodeSpec> nodes = new ArrayList<>();
             services.forEach((node, restarted) -> {
                 if (restarted.contains(system.service()) && node.runs(system.agent())) {
@@ -211,7 +210,7 @@ public final class Operations {
                 || nodes.stream().noneMatch(node -> node.is(Role.NOMAD_CLIENT) && !node.is(Role.NOMAD_SERVER))) {
             return;
         }
-        ClusterDirectory.of(cluster).readFaults().stream()
+        RunningCluster.of(cluster).directory().readFaults().stream()
                 .filter(fault -> fault.freezes()
                         && cluster.topology().nomadServers().stream()
                                 .anyMatch(server -> !nodes.contains(server) && fault.breaks(server, Service.NOMAD)))
@@ -224,7 +223,7 @@ public final class Operations {
 
     /** A fault that the restart of an agent would end, or that keeps the agent from starting. */
     public Optional<RecordedFault> faultAgainstRestart(NodeSpec node, Agent agent) {
-        return ClusterDirectory.of(cluster).readFaults().stream()
+        return RunningCluster.of(cluster).directory().readFaults().stream()
                 .filter(fault -> fault.breaks(node, Service.of(agent)))
                 .findFirst()
                 .or(() -> faultThatBlocks(node, agent));
@@ -232,7 +231,7 @@ public final class Operations {
 
     /** A Nomad client starts only once its Consul agent and its Docker engine answer. */
     private Optional<RecordedFault> faultThatBlocks(NodeSpec node, Agent agent) {
-        return ClusterDirectory.of(cluster).readFaults().stream()
+        return RunningCluster.of(cluster).directory().readFaults().stream()
                 .filter(fault -> agent == Agent.NOMAD
                         && node.is(Role.NOMAD_CLIENT)
                         && fault.type().equals("process")
@@ -255,7 +254,7 @@ public final class Operations {
 
     /** Checks that both systems can do without these nodes at the same time. */
     public void requireQuorumWithout(List<NodeSpec> nodes, Absence absence) {
-        Parallel.forEach(AgentSystem.all(cluster), system -> requireQuorum(system, List.of(nodes), absence));
+        Parallel.forEach(RunningCluster.of(cluster).systems().all(), system -> requireQuorum(system, List.of(nodes), absence));
     }
 
     /** @param turns the nodes that are away together, for each turn */
@@ -265,14 +264,14 @@ public final class Operations {
             return;
         }
         Function<Quorum, Optional<String>> loss = quorum -> turns.stream()
-                .flatMap(turn -> quorum.lossBy(Readiness.names(turn), absence).stream())
+                .flatMap(turn -> quorum.lossBy(NodeNames.names(turn), absence).stream())
                 .findFirst();
-        boolean hasFaults = !ClusterDirectory.of(cluster).activeFaults().isEmpty();
-        Quorum now = Quorum.of(cluster, system);
+        boolean hasFaults = !RunningCluster.of(cluster).directory().activeFaults().isEmpty();
+        Quorum now = RunningCluster.of(cluster).quorums().of(system);
         Optional<String> found = loss.apply(now);
         // Without a fault to explain it, or after an earlier step, a server may be just about to get its vote.
         if (found.isPresent() && !isForced && (hasBegun || !hasFaults) && !now.isWhole()) {
-            found = procedure.lastProblem(forAVote(system), () -> loss.apply(Quorum.of(cluster, system)), () -> false);
+            found = procedure.lastProblem(forAVote(system), () -> loss.apply(RunningCluster.of(cluster).quorums().of(system)), () -> false);
         }
         found.ifPresent(problem -> refuse(
                 problem + activeFaults(),
@@ -296,21 +295,21 @@ public final class Operations {
      * @throws NotReadyException if a system has no leader; a server without a vote is only recorded as a warning
      */
     public void awaitLeaders() {
-        requireLeaders(AgentSystem.all(cluster));
+        requireLeaders(RunningCluster.of(cluster).systems().all());
         awaitVotes();
     }
 
     /** Waits for the votes of the servers that reach their leader. Passes over a system that has no quorum. */
     public void awaitVotes() {
         Parallel.forEach(
-                AgentSystem.all(cluster),
+                RunningCluster.of(cluster).systems().all(),
                 system -> procedure
                         .lastProblem(forAVote(system), () -> missingVote(system), () -> false)
                         .ifPresent(procedure::warn));
     }
 
     private Optional<String> missingVote(AgentSystem system) {
-        Quorum quorum = Quorum.of(cluster, system);
+        Quorum quorum = RunningCluster.of(cluster).quorums().of(system);
         if (!quorum.holds()) {
             return Optional.empty();
         }
@@ -357,10 +356,10 @@ public final class Operations {
 
     /** A leader that was just cut off still calls itself one. A fault may also hide the leader from this host. */
     private boolean isLed(AgentSystem system) {
-        if (ClusterDirectory.of(cluster).activeFaults().isEmpty()) {
+        if (RunningCluster.of(cluster).directory().activeFaults().isEmpty()) {
             return system.selfDeclaredLeader().isPresent();
         }
-        return system.isLeaderKnown() && Quorum.lasts(cluster, system);
+        return system.isLeaderKnown() && RunningCluster.of(cluster).quorums().lasts(system);
     }
 
     private Duration forAVote(AgentSystem system) {
@@ -368,13 +367,31 @@ public final class Operations {
     }
 
     private Duration stretched(Duration limit) {
-        return Machine.all(cluster).get(0).hostSpeed().stretch(limit);
+        return RunningCluster.of(cluster).machines().all().get(0).hostSpeed().stretch(limit);
     }
 
     private String activeFaults() {
-        List<String> ids = ClusterDirectory.of(cluster).activeFaults();
+        List<String> ids = RunningCluster.of(cluster).directory().activeFaults();
         return ids.isEmpty()
                 ? ""
                 : " Active faults: " + String.join(", ", ids) + "; see nonet faults --name " + cluster.name() + ".";
+    }
+
+
+    /**
+     * Returns what waits until the cluster is as ready as now. If agents are missing now, or there is no leader, that waits only for the votes
+     * of the servers that work.
+     */
+    public Runnable recovery() {
+        boolean isWhole = RunningCluster.of(cluster).directory().activeFaults().isEmpty()
+                && RunningCluster.of(cluster).systems().all().stream()
+                        .allMatch(system -> system.selfDeclaredLeader().isPresent()
+                                && !Parallel.map(system.agents(), system::answers)
+                                        .contains(false));
+        if (!isWhole) {
+            return this::awaitVotes;
+        }
+        ReadinessCheck asBefore = RunningCluster.of(cluster).readiness().check().despiteLastingProblems();
+        return () -> procedure.step("wait until the cluster is ready", () -> asBefore.heal(TO_BE_READY));
     }
 }

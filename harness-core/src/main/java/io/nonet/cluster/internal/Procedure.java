@@ -3,13 +3,11 @@ package io.nonet.cluster.internal;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.client.ClientException;
-import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NoAgreedLeaderException;
 import io.nonet.cluster.NotReadyException;
-import io.nonet.cluster.Readiness;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.internal.Repair;
 import io.nonet.observe.internal.WaitNotice;
@@ -31,9 +29,6 @@ import org.awaitility.core.TerminalFailureException;
 public record Procedure(Cluster cluster) {
     /** The time limit for steps that wait for no timer but those of gossip and elections. */
     public static final Duration LIMIT = Duration.ofMinutes(1);
-
-    /** Gossip may take 90 s to forget an address. Then a server needs 10 s for its vote. */
-    private static final Duration TO_BE_READY = Duration.ofMinutes(3);
 
     private static final int MOST_ATTEMPTS = 4;
 
@@ -132,8 +127,8 @@ public record Procedure(Cluster cluster) {
 
     /** The {@link #LIMIT} for this host, and for the cluster's timers. */
     public Duration usualLimit() {
-        return Readiness.of(cluster)
-                .withSlack(Machine.all(cluster).get(0).hostSpeed().stretch(LIMIT));
+        return RunningCluster.of(cluster).systems()
+                .withSlack(RunningCluster.of(cluster).machines().all().get(0).hostSpeed().stretch(LIMIT));
     }
 
     /** Waits until there is no problem. Returns the last one at the limit, or once it is hopeless. A call that fails is a problem, too. */
@@ -172,23 +167,6 @@ public record Procedure(Cluster cluster) {
     }
 
     /**
-     * Returns what waits until the cluster is as ready as now. If agents are missing now, or there is no leader, that waits only for the votes
-     * of the servers that work.
-     */
-    public Runnable recovery() {
-        boolean isWhole = ClusterDirectory.of(cluster).activeFaults().isEmpty()
-                && AgentSystem.all(cluster).stream()
-                        .allMatch(system -> system.selfDeclaredLeader().isPresent()
-                                && !Parallel.map(system.agents(), system::answers)
-                                        .contains(false));
-        if (!isWhole) {
-            return Operations.of(cluster)::awaitVotes;
-        }
-        Readiness asBefore = Readiness.of(cluster).despiteLastingProblems();
-        return () -> step("wait until the cluster is ready", () -> asBefore.heal(TO_BE_READY));
-    }
-
-    /**
      * Waits for the server that leads.
      *
      * @throws EnvironmentUnusableException if no server leads within an election's time
@@ -202,7 +180,7 @@ public record Procedure(Cluster cluster) {
 
     /** Empty if no server leads within an election's time; at once if the active faults leave no quorum. */
     public Optional<NodeSpec> findLeader(AgentSystem system) {
-        if (Quorum.lossByFaults(cluster, system).isPresent()) {
+        if (RunningCluster.of(cluster).quorums().lossByFaults(system).isPresent()) {
             return Optional.empty();
         }
         AtomicReference<Optional<NodeSpec>> leader = new AtomicReference<>(Optional.empty());

@@ -1,6 +1,5 @@
 package io.nonet.cluster.internal;
 
-import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
@@ -25,14 +24,14 @@ public final class Reachability {
     public static List<NodeSpec> from(Cluster cluster, NodeSpec node, List<NodeSpec> others, Port port) {
         Map<String, NodeSpec> probes = new LinkedHashMap<>();
         for (NodeSpec other : others) {
-            Machine.find(cluster, other)
+            RunningCluster.of(cluster).machines().find(other)
                     .ifPresent(machine -> probes.put("tcp:" + machine.address() + ":" + port.number() + ":0", other));
         }
         // A link closes the connection if its agent is down, but so may gossip, which does not understand TLS.
         List<String> answers =
                 port == Port.CONSUL_SERF || port == Port.NOMAD_SERF ? List.of(" data ", " closed ") : List.of(" data ");
         try {
-            Machine machine = Machine.of(cluster, node);
+            Machine machine = RunningCluster.of(cluster).machines().of(node);
             // The name of a port begins with that of its service, such as CONSUL_RPC.
             Service service = Service.valueOf(port.name().replaceFirst("_.*", ""));
             String printed = TimeoutRetry.until(
@@ -40,7 +39,7 @@ public final class Reachability {
                     limit -> probe(machine, probes.keySet(), limit),
                     seen -> probes.entrySet().stream()
                             .anyMatch(probe -> seen.contains(probe.getKey() + " silent ")
-                                    && !KnownOutages.isExplained(cluster, node.name(), probe.getValue(), service)));
+                                    && !RunningCluster.of(cluster).outages().isExplained(node.name(), probe.getValue(), service)));
             probes.keySet().removeIf(probe -> answers.stream().noneMatch(answer -> printed.contains(probe + answer)));
             return List.copyOf(probes.values());
         } catch (MachineException e) {
@@ -58,7 +57,7 @@ public final class Reachability {
     public static boolean hasLeader(Cluster cluster, AgentSystem system, NodeSpec node) {
         Port port = system.agent() == Agent.CONSUL ? Port.CONSUL_RPC : Port.NOMAD_RPC;
         return system.selfDeclaredLeader()
-                .filter(leader -> ClusterDirectory.of(cluster).activeFaults().isEmpty()
+                .filter(leader -> RunningCluster.of(cluster).directory().activeFaults().isEmpty()
                         || !from(cluster, node, List.of(leader), port).isEmpty())
                 .isPresent();
     }

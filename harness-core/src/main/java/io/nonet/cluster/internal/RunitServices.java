@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Controls services that runit supervises, by its command {@code sv}. */
-record RunitServices(Machine machine) implements ServiceControl {
+record RunitServices(CommandRunner machine) implements ServiceControl {
     private static final Duration LIMIT = Duration.ofSeconds(20);
     /** How long {@code sv} waits for a service to end. */
     private static final Duration STOP_LIMIT = Duration.ofSeconds(15);

@@ -13,7 +13,6 @@ import io.nonet.client.nomad.AllocationCheck;
 import io.nonet.client.nomad.Deployment;
 import io.nonet.client.nomad.Evaluation;
 import io.nonet.client.nomad.NodeStub;
-import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.ClusterState.FailingCheck;
@@ -58,7 +57,7 @@ final class StateReader {
 
     private ClusterState read() {
         try {
-            Parallel.forEach(AgentSystem.all(cluster), system -> {
+            Parallel.forEach(RunningCluster.of(cluster).systems().all(), system -> {
                 if (system.agent() == Agent.NOMAD) {
                     readNomad(system);
                 } else {

@@ -4,7 +4,6 @@ import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.Deployment;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.client.nomad.TaskState;
-import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.internal.ClusterState.Scoped;
 import io.nonet.observe.Redaction;
 import io.nonet.observe.internal.VisibleText;
@@ -232,7 +231,7 @@ final class StateSummary {
      */
     private List<String> checks() {
         Map<List<String>, List<ClusterState.FailingCheck>> alike = state.checks().stream()
-                .filter(check -> !AgentSystem.OWN_SERVICES.contains(check.service()))
+                .filter(check -> !OwnServices.NAMES.contains(check.service()))
                 .sorted(Comparator.comparing(check -> check.service().isEmpty()))
                 .collect(Collectors.groupingBy(
                         check -> List.of(check.service(), check.name()), LinkedHashMap::new, Collectors.toList()));

@@ -96,7 +96,7 @@ record TaskLogs(List<Log> all, List<String> gaps) {
         Parallel.forEach(List.copyOf(ids.entrySet()), client -> {
             String what = "the tasks' output on " + client.getKey().name();
             try {
-                String printed = Machine.of(cluster, client.getKey())
+                String printed = RunningCluster.of(cluster).machines().of(client.getKey())
                         .exec(LIMIT, command(ALLOCATIONS, client.getValue()))
                         .stdout();
                 logs.addAll(parse(printed, redaction));

@@ -52,7 +52,7 @@ public final class VolumeReset {
                     .toList();
             return paths.isEmpty()
                     ? List.of()
-                    : Machine.of(cluster, client)
+                    : RunningCluster.of(cluster).machines().of(client)
                             .run(LIMIT, "cannot look at its host volumes", script(DESCRIBE, paths))
                             .lines()
                             .toList();
@@ -67,7 +67,7 @@ public final class VolumeReset {
     public void run(Cluster cluster) {
         folders.forEach((client, lines) -> {
             if (!lines.isEmpty()) {
-                Machine.of(cluster, client.name()).run(LIMIT, "cannot empty its host volumes", script(EMPTY, lines));
+                RunningCluster.of(cluster).machines().of(client.name()).run(LIMIT, "cannot empty its host volumes", script(EMPTY, lines));
             }
         });
     }

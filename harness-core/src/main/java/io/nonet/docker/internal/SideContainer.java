@@ -3,7 +3,7 @@ package io.nonet.docker.internal;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.ClusterParts;
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.Capability;
 import io.nonet.cluster.internal.FileArchive;
@@ -84,8 +84,8 @@ public final class SideContainer implements AutoCloseable {
             List<String> command,
             HostConfig host,
             int... ports) {
-        ClusterParts.of(cluster).provisioner().place().require(Capability.CONTAINERS_BESIDE);
-        DockerMachine node = (DockerMachine) Machine.all(cluster).getFirst();
+        RunningCluster.of(cluster).provisioner().place().require(Capability.CONTAINERS_BESIDE);
+        DockerMachine node = (DockerMachine) RunningCluster.of(cluster).machines().all().getFirst();
         SideContainer container = create(
                 node.docker(),
                 cluster.name(),
@@ -119,7 +119,7 @@ public final class SideContainer implements AutoCloseable {
      */
     public static SideContainer startConfined(
             Cluster cluster, String name, Optional<String> image, List<MachineFile> files, List<String> command) {
-        String nodes = Machine.all(cluster).stream().map(Machine::address).collect(Collectors.joining(", "));
+        String nodes = RunningCluster.of(cluster).machines().all().stream().map(Machine::address).collect(Collectors.joining(", "));
         List<String> confined = new ArrayList<>(List.of(
                 "sh",
                 "-c",

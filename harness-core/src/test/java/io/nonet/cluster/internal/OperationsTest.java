@@ -33,7 +33,7 @@ class OperationsTest {
     void whatIsLeftOfAFailedOperationIsUnfinished() {
         failAtB();
 
-        assertThat(Operations.of(cluster).unfinished()).singleElement().satisfies(left -> {
+        assertThat(RunningCluster.of(cluster).operations().unfinished()).singleElement().satisfies(left -> {
             assertThat(left.arguments()).containsExactly("node", "replace", "b", "c", "--keep-data");
             assertThat(left.isRunning()).isFalse();
         });
@@ -43,16 +43,16 @@ class OperationsTest {
     void anOperationIsRecordedWhileItRunsAndNotAfterwards() {
         run(
                 replace("a"),
-                () -> assertThat(ClusterDirectory.of(cluster).readUnfinished())
+                () -> assertThat(RunningCluster.of(cluster).directory().readUnfinished())
                         .singleElement()
                         .matches(UnfinishedOperation::isRunning));
 
-        assertThat(ClusterDirectory.of(cluster).unfinished()).doesNotExist();
+        assertThat(RunningCluster.of(cluster).directory().unfinished()).doesNotExist();
     }
 
     @Test
     void aRefusedOperationIsNotRecorded() {
-        Operations operations = Operations.of(cluster);
+        Operations operations = RunningCluster.of(cluster).operations();
 
         assertThatThrownBy(() ->
                         operations.run(replace("a"), () -> operations.refuse("No.", "Wait."), () -> changed.add("a")))
@@ -69,25 +69,25 @@ class OperationsTest {
         assertThatThrownBy(() -> run(replace("d"), () -> changed.add("refused")))
                 .isInstanceOf(EnvironmentUnusableException.class)
                 .hasMessageContaining("nonet node replace b c --keep-data");
-        Operations.of(cluster).forced(() -> run(replace("d"), () -> changed.add("forced")));
+        RunningCluster.of(cluster).operations().forced(() -> run(replace("d"), () -> changed.add("forced")));
         run(replace("b", "c"), () -> changed.add("finished"));
         run(replace("d"), () -> changed.add("free"));
 
         assertThat(changed).containsExactly("forced", "finished", "free");
-        assertThat(Operations.of(cluster).unfinished()).isEmpty();
+        assertThat(RunningCluster.of(cluster).operations().unfinished()).isEmpty();
     }
 
     @Test
     void aDamagedRecordIsNamed() {
-        ClusterDirectory.of(cluster).write(ClusterDirectory.of(cluster).unfinished(), "[{".getBytes(UTF_8));
+        RunningCluster.of(cluster).directory().write(RunningCluster.of(cluster).directory().unfinished(), "[{".getBytes(UTF_8));
 
-        assertThatThrownBy(Operations.of(cluster)::unfinished)
+        assertThatThrownBy(RunningCluster.of(cluster).operations()::unfinished)
                 .isInstanceOf(EnvironmentUnusableException.class)
                 .hasMessageContaining("unfinished.json");
     }
 
     private void failAtB() {
-        assertThatThrownBy(() -> Operations.of(cluster).asOne(replace("a", "b", "c"), () -> {
+        assertThatThrownBy(() -> RunningCluster.of(cluster).operations().asOne(replace("a", "b", "c"), () -> {
                     run(replace("a"), () -> {});
                     run(replace("b"), () -> {
                         throw new MachineException("b", "it does not start");
@@ -98,7 +98,7 @@ class OperationsTest {
 
     /** As a part of itself, since only a whole asks the agents for their leaders. */
     private void run(UnfinishedOperation operation, Runnable changes) {
-        Operations.of(cluster).asOne(operation, () -> Operations.of(cluster).run(operation, () -> {}, changes));
+        RunningCluster.of(cluster).operations().asOne(operation, () -> RunningCluster.of(cluster).operations().run(operation, () -> {}, changes));
     }
 
     private static UnfinishedOperation replace(String... nodes) {

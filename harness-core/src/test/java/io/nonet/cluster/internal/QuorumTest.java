@@ -109,7 +109,7 @@ class QuorumTest {
                 new Member("a", "10.0.0.1", 4648, Map.of("id", "of a"), MemberStatus.ALIVE),
                 new Member("c", "10.0.0.3", 4648, own == null ? Map.of() : Map.of("id", own), MemberStatus.ALIVE));
 
-        assertThat(Quorum.hasAnotherId(peer, "c", members)).as(name).isEqualTo(isWiped);
+        assertThat(Quorums.hasAnotherId(peer, "c", members)).as(name).isEqualTo(isWiped);
     }
 
     private static Quorum quorum(String servers, String voters, String together) {

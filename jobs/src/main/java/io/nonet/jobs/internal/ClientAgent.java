@@ -1,11 +1,11 @@
 package io.nonet.jobs.internal;
 
+import io.nonet.cluster.internal.RunningCluster;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.nonet.client.ClientException;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Service;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.ServiceControl;
 import io.nonet.topology.NodeSpec;
 
@@ -23,7 +23,7 @@ public record ClientAgent(Cluster cluster, NodeSpec client) {
 
     /** Restarts it for Nonet's own ends. An agent that would leave is killed, so that its tasks stay and it remains eligible. */
     public void restartWithoutLeaving() {
-        ServiceControl services = Machine.of(cluster, client).services();
+        ServiceControl services = RunningCluster.of(cluster).machines().of(client).services();
         if (leaves(settings())) {
             services.killAndKeepDown(Service.NOMAD);
             services.start(Service.NOMAD);

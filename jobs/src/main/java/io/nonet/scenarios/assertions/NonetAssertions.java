@@ -1,7 +1,7 @@
 package io.nonet.scenarios.assertions;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Readiness;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.ServiceTraffic;
 
@@ -21,7 +21,7 @@ public final class NonetAssertions {
     private NonetAssertions() {}
 
     public static ClusterAssert assertThat(Cluster actual) {
-        return new ClusterAssert(actual, cluster -> Readiness.of(cluster).problems());
+        return new ClusterAssert(actual, cluster -> RunningCluster.of(cluster).readiness().check().problems());
     }
 
     public static RunningJobAssert assertThat(RunningJob actual) {

@@ -1,11 +1,11 @@
 package io.nonet.scenarios.assertions;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.Evaluation;
 import io.nonet.client.nomad.TaskState;
-import io.nonet.cluster.Readiness;
 import io.nonet.jobs.internal.health.ClientView;
 import io.nonet.jobs.internal.health.EarlyExitCheck;
 import io.nonet.jobs.internal.health.JobVersion;
@@ -334,7 +334,7 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
      */
     public RunningJobAssert neverOverlapped() {
         JobVersion version = version();
-        Duration limit = Readiness.of(actual.cluster()).withSlack(Polling.READY_AGAIN);
+        Duration limit = RunningCluster.of(actual.cluster()).systems().withSlack(Polling.READY_AGAIN);
         AtomicReference<List<Overlap>> found = new AtomicReference<>(List.of());
         AtomicReference<Optional<String>> open = new AtomicReference<>(Optional.of("Nomad does not answer"));
         try {

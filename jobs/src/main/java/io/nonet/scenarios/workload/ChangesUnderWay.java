@@ -1,5 +1,6 @@
 package io.nonet.scenarios.workload;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.client.ApiUnreachableException;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.Deployment;
@@ -7,7 +8,6 @@ import io.nonet.client.nomad.Evaluation;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.client.nomad.TaskState;
-import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.TimeoutRetry;
 import io.nonet.jobs.internal.health.ClientView;
 import io.nonet.jobs.internal.health.JobVersion;
@@ -56,7 +56,7 @@ final class ChangesUnderWay {
 
     /** The first change that is under way, in words. There is none while all of Nomad's servers are down, or a fault silences them. */
     Optional<String> underWay() {
-        boolean hasFaults = !ClusterDirectory.of(job.cluster()).activeFaults().isEmpty();
+        boolean hasFaults = !RunningCluster.of(job.cluster()).directory().activeFaults().isEmpty();
         NomadClient nomad = job.cluster().nomad().inNamespace("*").withCallTimeout(CALL_LIMIT);
         try {
             return look(hasFaults || nomad.stale().status().leader().isEmpty() ? nomad.stale() : nomad);

@@ -1,5 +1,6 @@
 package io.nonet.scenarios.workload;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static io.nonet.scenarios.workload.Polling.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -58,7 +59,7 @@ final class ClientRestart {
         List<MachineFile> files = settings(registry, login, settingsId);
         List<NodeSpec> clients = cluster.topology().nomadClients();
         Map<NodeSpec, List<String>> found = Parallel.byItem(clients, client -> foundServices(cluster, client));
-        Parallel.forEach(clients, client -> configure(cluster, Machine.of(cluster, client), registry, files));
+        Parallel.forEach(clients, client -> configure(cluster, RunningCluster.of(cluster).machines().of(client), registry, files));
         // A write on a connection to the former agent would fail, and not be repeated.
         OkHttpClients.closeIdleConnections();
         await("clients with the new settings", TIMEOUT)

@@ -1,14 +1,13 @@
 package io.nonet.scenarios.workload;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.chaos.Fault;
 import io.nonet.chaos.Injection;
 import io.nonet.chaos.internal.ShippedJobs;
 import io.nonet.chaos.link.Partition;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.NodeStub;
-import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Readiness;
 import io.nonet.junit.Story;
 import io.nonet.observe.Bound;
 import io.nonet.operator.Operator;
@@ -110,7 +109,7 @@ public interface ClusterStory {
 
     /** Waits until the cluster is ready. Nonet repairs it only if it does not heal by itself, and then warns. */
     default void awaitReady() {
-        step("wait until the cluster is ready", () -> Readiness.of(cluster()).heal(Polling.READY_AGAIN));
+        step("wait until the cluster is ready", () -> RunningCluster.of(cluster()).readiness().check().heal(Polling.READY_AGAIN));
     }
 
     /** This moment of the timeline, in nanoseconds. */
@@ -144,6 +143,6 @@ public interface ClusterStory {
     default NodeSpec leader(Agent agent) {
         return step(
                 "find the leader that all servers agree on",
-                () -> AgentSystem.of(cluster(), agent).leader());
+                () -> RunningCluster.of(cluster()).systems().of(agent).leader());
     }
 }

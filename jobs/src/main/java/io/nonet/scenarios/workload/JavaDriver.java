@@ -1,5 +1,6 @@
 package io.nonet.scenarios.workload;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Machine;
@@ -51,7 +52,7 @@ final class JavaDriver {
     }
 
     private static void install(Cluster cluster, NodeSpec client) {
-        Machine machine = Machine.of(cluster, client);
+        Machine machine = RunningCluster.of(cluster).machines().of(client);
         machine.installJava(line -> cluster.timeline().record(new Observation.LogLine("nonet", NAME, line)));
         String allowed = cluster.topology().drivers(client).stream()
                 .map(Driver::label)

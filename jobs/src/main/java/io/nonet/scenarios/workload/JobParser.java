@@ -1,5 +1,6 @@
 package io.nonet.scenarios.workload;
 
+import io.nonet.cluster.internal.RunningCluster;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -8,9 +9,7 @@ import io.nonet.client.internal.Json;
 import io.nonet.client.nomad.JobPlan;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.NomadClient;
-import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.junit.Story;
 import io.nonet.support.internal.FileErrors;
@@ -52,14 +51,14 @@ public final class JobParser {
     }
 
     private static Machine serverThatIsUp(Cluster cluster) {
-        List<NodeSpec> servers = AgentSystem.nomad(cluster).servers();
-        return ClusterDirectory.of(cluster).activeFaults().isEmpty()
-                ? Machine.of(cluster, servers.get(0))
+        List<NodeSpec> servers = RunningCluster.of(cluster).systems().nomad().servers();
+        return RunningCluster.of(cluster).directory().activeFaults().isEmpty()
+                ? RunningCluster.of(cluster).machines().of(servers.get(0))
                 : servers.stream()
-                        .map(node -> Machine.of(cluster, node))
+                        .map(node -> RunningCluster.of(cluster).machines().of(node))
                         .filter(Machine::isUp)
                         .findFirst()
-                        .orElseGet(() -> Machine.of(cluster, servers.get(0)));
+                        .orElseGet(() -> RunningCluster.of(cluster).machines().of(servers.get(0)));
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.nonet.scenarios.workload;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.client.nomad.Nodes;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.FileArchive;
@@ -159,7 +160,7 @@ final class JobVolumes {
         String folder = needs.sharingOf(name) == Sharing.SHARED ? sharedFolder(name) : Mounts.folder(name, false);
         String file = "/etc/nomad.d/own-volume-" + name + ".hcl";
         Parallel.forEach(clients, client -> {
-            Machine machine = Machine.of(cluster, client);
+            Machine machine = RunningCluster.of(cluster).machines().of(client);
             if (having.contains(client)) {
                 machine.run(TIMEOUT, "cannot make " + folder, List.of("mkdir", "-p", "-m", "777", folder));
                 // HCL: in JSON Nomad does not understand nested blocks.
@@ -174,7 +175,7 @@ final class JobVolumes {
 
     private String sharedFolder(String name) {
         if (clients.size() > 1
-                && !Machine.of(cluster, clients.get(0))
+                && !RunningCluster.of(cluster).machines().of(clients.get(0))
                         .exec(TIMEOUT, List.of("mountpoint", "-q", HostVolume.SHARED))
                         .succeeded()) {
             throw new JobFileException(
@@ -197,7 +198,7 @@ final class JobVolumes {
                     .toList();
             Parallel.forEach(
                     clients,
-                    client -> Machine.of(cluster, client).run(TIMEOUT, "cannot note the job's paths", command));
+                    client -> RunningCluster.of(cluster).machines().of(client).run(TIMEOUT, "cannot note the job's paths", command));
         }
     }
 
@@ -210,7 +211,7 @@ final class JobVolumes {
                     List<String> link = List.of("sh", "-c", LINK, "sh", path, sharedFolder(path));
                     if (Parallel.map(
                                     clients,
-                                    client -> Machine.of(cluster, client)
+                                    client -> RunningCluster.of(cluster).machines().of(client)
                                             .exec(TIMEOUT, link)
                                             .succeeded())
                             .contains(false)) {
@@ -234,7 +235,7 @@ final class JobVolumes {
                     .toList();
             Parallel.map(
                             clients,
-                            client -> Machine.of(cluster, client).run(TIMEOUT, "cannot make the job's paths", command))
+                            client -> RunningCluster.of(cluster).machines().of(client).run(TIMEOUT, "cannot make the job's paths", command))
                     .stream()
                     .flatMap(String::lines)
                     .distinct()
@@ -246,7 +247,7 @@ final class JobVolumes {
         boolean isShared = folders.values().stream().allMatch(path -> path.startsWith(HostVolume.SHARED));
         Parallel.forEach(
                 folders.entrySet().stream().limit(isShared ? 1 : Long.MAX_VALUE).toList(),
-                target -> copy(given, Machine.of(cluster, target.getKey()), target.getValue()));
+                target -> copy(given, RunningCluster.of(cluster).machines().of(target.getKey()), target.getValue()));
     }
 
     private void copy(Path given, Machine machine, String target) {

@@ -1,5 +1,6 @@
 package io.nonet.scenarios.workload;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.Cluster;
@@ -79,7 +80,7 @@ public record MeshNeeds(Map<String, String> entries, List<Intention> intentions)
     }
 
     private Optional<String> write(Cluster cluster, String file) {
-        Machine server = Machine.of(cluster, cluster.topology().consulServers().get(0));
+        Machine server = RunningCluster.of(cluster).machines().of(cluster.topology().consulServers().get(0));
         String path = "/run/nonet-entry";
         server.write(List.of(new MachineFile(path, requireNonNull(entries.get(file)), 0600)));
         ExecResult result =

@@ -1,5 +1,6 @@
 package io.nonet.scenarios.workload;
 
+import io.nonet.cluster.internal.OwnServices;
 import static java.util.stream.Collectors.toMap;
 import static java.util.stream.Collectors.toSet;
 
@@ -12,7 +13,6 @@ import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.client.nomad.NomadClient;
-import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.jobs.internal.NomadChanges;
 import io.nonet.jobs.internal.model.JobModel;
@@ -150,7 +150,7 @@ class NomadConsulComparison implements AutoCloseable {
         }
         ConsulClient consul = cluster.consul();
         return consul.catalog().services().keySet().stream()
-                .filter(service -> !AgentSystem.OWN_SERVICES.contains(service))
+                .filter(service -> !OwnServices.NAMES.contains(service))
                 .flatMap(service -> consul.health().service(service).stream())
                 .filter(instance -> !instance.service().id().equals(VaultServer.SERVICE_ID))
                 .toList();

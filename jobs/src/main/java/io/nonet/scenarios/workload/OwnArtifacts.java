@@ -1,5 +1,6 @@
 package io.nonet.scenarios.workload;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.Cluster;
@@ -114,7 +115,7 @@ final class OwnArtifacts {
     private static void serve(Cluster cluster, byte[] content) {
         String checksum = checksum(content);
         Map<Boolean, List<Machine>> byPower = cluster.topology().nomadClients().stream()
-                .map(node -> Machine.of(cluster, node))
+                .map(node -> RunningCluster.of(cluster).machines().of(node))
                 .collect(Collectors.partitioningBy(Machine::isUp));
         requireNonNull(byPower.get(false))
                 .forEach(

@@ -1,12 +1,12 @@
 package io.nonet.scenarios.workload;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.client.nomad.JobPlan;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.jobs.internal.KeptData;
 import io.nonet.jobs.internal.model.DriverSettings;
 import io.nonet.jobs.internal.model.GroupBlock;
@@ -287,7 +287,7 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
     /** The processors of all clients' hosts. Containers on one host share its processors, and have its boot ID. */
     private static int processors(Cluster cluster) {
         return cluster.topology().nomadClients().stream()
-                .map(client -> Machine.of(cluster, client)
+                .map(client -> RunningCluster.of(cluster).machines().of(client)
                         .exec(Duration.ofSeconds(10), List.of("sh", "-c", "nproc; cat /proc/sys/kernel/random/boot_id"))
                         .stdout())
                 .distinct()

@@ -1,5 +1,6 @@
 package io.nonet.scenarios.workload;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.client.ApiException;
@@ -10,7 +11,6 @@ import io.nonet.client.nomad.JobSubmission;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ExecResult;
-import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.LateChecks;
 import io.nonet.cluster.internal.Workarounds;
 import io.nonet.jobs.internal.KeptData;
@@ -101,7 +101,7 @@ public final class RunningJob {
     public static RunningJob runKeepingData(Cluster cluster, JobFile file) {
         AdaptedJob job = AdaptedJob.of(file, cluster.topology(), one -> one.parse(cluster));
         KeptData data = KeptData.of(
-                ClusterDirectory.of(cluster),
+                RunningCluster.of(cluster).directory(),
                 file.needs().consulKeys().keySet(),
                 file.needs().nomadVariables().keySet());
         return run(cluster, watched(cluster, file, PlannedJob.plan(cluster, job, List.of(), data)));

@@ -1,5 +1,6 @@
 package io.nonet.scenarios.workload;
 
+import io.nonet.cluster.internal.RunningCluster;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.nonet.client.nomad.JobSpec;
@@ -141,7 +142,7 @@ record VaultPolicies(Cluster cluster, Engines engines, Map<String, String> texts
         // Nomad's keyring may have been rotated since the last job.
         if (VaultAccess.usesIdentities(cluster.topology())
                 && !identities.trusts(cluster.nomad().agent().signingKeys())) {
-            cluster.vault().admitNomad();
+            RunningCluster.of(cluster).clusterVault().admitNomad();
         }
         String accessor = identities.accessor().orElse(NO_ACCESSOR);
         texts.forEach((name, text) -> vault().putPolicy(name, new TemplatedPolicy(text).withAccessor(accessor)));

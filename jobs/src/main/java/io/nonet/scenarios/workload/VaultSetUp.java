@@ -1,5 +1,6 @@
 package io.nonet.scenarios.workload;
 
+import io.nonet.cluster.internal.RunningCluster;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.ApiException;
@@ -130,7 +131,7 @@ final class VaultSetUp {
         if (vault.policy(mark).isPresent()) {
             return;
         }
-        Machine machine = Machine.ofVault(cluster);
+        Machine machine = RunningCluster.of(cluster).machines().ofVault();
         String folder = "/run/nonet-vault-setup";
         machine.write(List.of(new MachineFile(folder + "/script", script, 0600)));
         String run = "trap 'rm -rf $0' EXIT; umask 077; cd $0 && timeout $1 bash -e script >/dev/null";

@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.ApiException;
 import io.nonet.client.nomad.JobSpec;
-import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.jobs.testing.TestingCluster;
 import io.nonet.scenarios.workload.RunningJob;
 import java.io.IOException;
@@ -115,7 +114,7 @@ class RunningJobAssertTest {
     void anAllocationOnAMachineThatIsOffIsNotHealthyWhateverTheServersSay() throws IOException {
         runs(allocation(FIRST, 0, "running"), allocation(SECOND, 1, "running"));
         passes(FIRST, SECOND);
-        Files.writeString(ClusterDirectory.of(agents.cluster()).faults(), """
+        Files.writeString(RunningCluster.of(agents.cluster()).directory().faults(), """
                 [{"id": "f1", "fault": {"type": "machine", "node": "nomad-client-1"}, "since": "2030-01-02T03:04:05Z", "proof": "off"}]""");
 
         assertThatThrownBy(() -> assertThat(web).hasHealthyAllocations(2))

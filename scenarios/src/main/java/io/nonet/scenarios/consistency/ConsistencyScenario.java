@@ -1,5 +1,6 @@
 package io.nonet.scenarios.consistency;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static io.nonet.scenarios.consistency.Promise.label;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,9 +16,7 @@ import io.nonet.chaos.internal.judge.Ruling;
 import io.nonet.chaos.internal.workload.RunningWorkload;
 import io.nonet.chaos.internal.workload.Workload;
 import io.nonet.client.consul.Consistency;
-import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Readiness;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.TimingError;
 import io.nonet.junit.NonetTest;
@@ -76,7 +75,7 @@ record ConsistencyScenario(Cluster cluster, Story story, Random random) implemen
                     .ifPresentOrElse(
                             fault -> injectAndHeal("cause the fault: " + disturbance, fault, workload),
                             () -> restartAll(raft, workload));
-            step("wait until the cluster is ready", () -> Readiness.of(cluster).heal(READY_AGAIN));
+            step("wait until the cluster is ready", () -> RunningCluster.of(cluster).readiness().check().heal(READY_AGAIN));
             awaitCalls(workload, "after the fault", now());
         } catch (RuntimeException | AssertionError late) {
             // The calls so far may have shown something worse.
@@ -114,7 +113,7 @@ record ConsistencyScenario(Cluster cluster, Story story, Random random) implemen
 
     private void injectAndHeal(String description, Fault fault, RunningWorkload workload) {
         Duration time =
-                FAULT_TIME.multipliedBy(AgentSystem.consul(cluster).timers().raftMultiplier());
+                FAULT_TIME.multipliedBy(RunningCluster.of(cluster).systems().consul().timers().raftMultiplier());
         try (var injection = inject(description, fault)) {
             premise("the fault took effect", injection::awaitEffect);
             long effectiveSince = now();
@@ -149,7 +148,7 @@ record ConsistencyScenario(Cluster cluster, Story story, Random random) implemen
                     () -> await(
                                     ENOUGH_CALLS + " successful calls",
                                     WAIT_LIMIT.plus(
-                                            AgentSystem.consul(cluster).timers().slack()))
+                                            RunningCluster.of(cluster).systems().consul().timers().slack()))
                             .untilAsserted(() -> assertThat(workload.acknowledgedSince(keys(workload, mode), since))
                                     .isGreaterThanOrEqualTo(ENOUGH_CALLS)));
         }
@@ -218,6 +217,6 @@ record ConsistencyScenario(Cluster cluster, Story story, Random random) implemen
             premise("the agent runs as a new process", restart::awaitEffect);
         }
         raft.awaitCaughtUp(server, leaderIndex);
-        step("wait until all servers are healthy", () -> Readiness.of(cluster).heal(READY_AGAIN));
+        step("wait until all servers are healthy", () -> RunningCluster.of(cluster).readiness().check().heal(READY_AGAIN));
     }
 }

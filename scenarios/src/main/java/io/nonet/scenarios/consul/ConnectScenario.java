@@ -1,5 +1,6 @@
 package io.nonet.scenarios.consul;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.Fault;
@@ -9,7 +10,6 @@ import io.nonet.chaos.link.Effect;
 import io.nonet.chaos.link.Partition;
 import io.nonet.chaos.link.Scope;
 import io.nonet.client.consul.Consistency;
-import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.TimingError;
 import io.nonet.junit.Needs;
@@ -91,7 +91,7 @@ record ConnectScenario(Cluster cluster, Story story) implements ClusterStory {
                         await(
                                         "no leader",
                                         SOON.plus(WITHOUT_LEADER)
-                                                .plus(AgentSystem.consul(cluster)
+                                                .plus(RunningCluster.of(cluster).systems().consul()
                                                         .timers()
                                                         .slack()))
                                 .during(WITHOUT_LEADER),

@@ -1,5 +1,6 @@
 package io.nonet.scenarios.consul;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.Injection;
@@ -7,7 +8,6 @@ import io.nonet.chaos.ProcessFault;
 import io.nonet.chaos.ProcessFault.Action;
 import io.nonet.client.consul.ServiceRegistration;
 import io.nonet.client.consul.SessionSpec;
-import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Service;
 import io.nonet.junit.NonetTest;
@@ -161,7 +161,7 @@ record LostAgentScenario(Cluster cluster, Story story) implements ClusterStory {
      * which runs all nodes on two cores, covers passing the change on to the servers.
      */
     private Bound failureSeen() {
-        Bound gossip = GossipSettings.failureSeen(AgentSystem.consul(cluster));
+        Bound gossip = GossipSettings.failureSeen(RunningCluster.of(cluster).systems().consul());
         return new Bound(gossip.limit() + 5, "s", gossip.formula() + " + 5 s for a busy machine");
     }
 }

@@ -1,16 +1,15 @@
 package io.nonet.scenarios.drills;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.client.ApiException;
 import io.nonet.client.consul.CatalogNode;
-import io.nonet.cluster.AgentSystem;
+import io.nonet.cluster.internal.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.NodeShell;
 import io.nonet.cluster.Service;
-import io.nonet.cluster.internal.ClusterClients;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import io.nonet.junit.internal.Scenario;
@@ -89,7 +88,7 @@ record AclRolloutScenario(Cluster cluster, Story story) implements ClusterStory 
     private void allowAllInConsul() {
         setPolicy("allow");
         String token = secret(server().run("consul acl bootstrap -format=json"));
-        ClusterClients.of(cluster).useOperatorToken(Agent.CONSUL, token);
+        RunningCluster.of(cluster).clients().useOperatorToken(Agent.CONSUL, token);
         server().write("/etc/nonet/operator-consul.env", "export CONSUL_HTTP_TOKEN=" + token + "\n");
     }
 
@@ -99,7 +98,7 @@ record AclRolloutScenario(Cluster cluster, Story story) implements ClusterStory 
 
     private void setPolicy(String policy) {
         restartAll(
-                AgentSystem.consul(cluster),
+                RunningCluster.of(cluster).systems().consul(),
                 node -> cluster.shell(node)
                         .run("echo 'acl { enabled = true, default_policy = \"" + policy
                                 + "\", enable_token_persistence = true }' >/etc/consul.d/acl.hcl"));
@@ -109,7 +108,7 @@ record AclRolloutScenario(Cluster cluster, Story story) implements ClusterStory 
     private void giveTokensToConsul() {
         server().run("consul acl token update -id=00000000-0000-0000-0000-000000000002 -policy-name="
                 + policy("look-ups", LOOK_UPS));
-        for (NodeSpec node : AgentSystem.consul(cluster).agents()) {
+        for (NodeSpec node : RunningCluster.of(cluster).systems().consul().agents()) {
             String token = createToken(
                     "-node-identity=" + node.name() + ":" + cluster.topology().datacenter());
             cluster.shell(node)
@@ -122,7 +121,7 @@ record AclRolloutScenario(Cluster cluster, Story story) implements ClusterStory 
     /** An agent without its token seems to work until something about its node changes. */
     private void requireAgentTokens() {
         String change = "echo 'node_meta { drill = \"done\" }' >/etc/consul.d/meta.hcl && sv hup /etc/service/consul";
-        Machine.all(cluster).forEach(machine -> machine.run(SOON, "cannot reload Consul", List.of("sh", "-c", change)));
+        RunningCluster.of(cluster).machines().all().forEach(machine -> machine.run(SOON, "cannot reload Consul", List.of("sh", "-c", change)));
         await("the change in the catalog", Polling.READY_AGAIN)
                 .untilAsserted(() -> assertThat(cluster.consul().catalog().nodes())
                         .filteredOn(node -> !node.meta().containsKey("drill"))
@@ -132,7 +131,7 @@ record AclRolloutScenario(Cluster cluster, Story story) implements ClusterStory 
 
     /** The same restart gives Nomad its token for Consul. Once the leader has ACLs, the operator can get a token. */
     private void turnOnInNomad(String consulToken) {
-        AgentSystem nomad = AgentSystem.nomad(cluster);
+        AgentSystem nomad = RunningCluster.of(cluster).systems().nomad();
         Consumer<NodeSpec> configure = node -> {
             cluster.shell(node).write("/etc/nomad.d/token.hcl", "consul { token = \"" + consulToken + "\" }\n");
             cluster.shell(node).run("echo 'acl { enabled = true }' >/etc/nomad.d/acl.hcl");
@@ -141,12 +140,12 @@ record AclRolloutScenario(Cluster cluster, Story story) implements ClusterStory 
             configure.accept(server);
             restartServer(nomad, server);
         }
-        ClusterClients.of(cluster)
+        RunningCluster.of(cluster).clients()
                 .useOperatorToken(
                         Agent.NOMAD, secret(cluster.shell(leader(Agent.NOMAD)).run("nomad acl bootstrap -json")));
         for (NodeSpec client : clients()) {
             configure.accept(client);
-            nomad.restart(client);
+            RunningCluster.of(cluster).restarts().restart(nomad, client);
         }
         awaitReady();
     }
@@ -158,7 +157,7 @@ record AclRolloutScenario(Cluster cluster, Story story) implements ClusterStory 
                     && cluster.operatorToken(system.agent()).isEmpty()) {
                 restartServer(system, node);
             } else {
-                system.restart(node);
+                RunningCluster.of(cluster).restarts().restart(system, node);
             }
         }
     }
@@ -168,7 +167,7 @@ record AclRolloutScenario(Cluster cluster, Story story) implements ClusterStory 
         cluster.shell(server)
                 .asCommand(
                         "sv restart /etc/service/" + system.agent().label(),
-                        () -> Machine.of(cluster, server).services().restart(system.service()));
+                        () -> RunningCluster.of(cluster).machines().of(server).services().restart(system.service()));
         step(
                 "wait until all servers agree on a leader",
                 () -> await("a leader", Polling.READY_AGAIN).until(system::leader, any -> true));

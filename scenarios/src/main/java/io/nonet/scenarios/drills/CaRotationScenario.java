@@ -1,19 +1,18 @@
 package io.nonet.scenarios.drills;
 
+import io.nonet.cluster.internal.CertificateRenewal;
+import io.nonet.cluster.internal.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.client.ApiUnreachableException;
 import io.nonet.client.HttpApi;
 import io.nonet.client.MutualTls;
-import io.nonet.cluster.AgentSystem;
-import io.nonet.cluster.CertificateRotation;
+import io.nonet.cluster.internal.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.NodeShell;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.Access;
-import io.nonet.cluster.internal.ClusterDirectory;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import io.nonet.junit.internal.Scenario;
@@ -39,13 +38,13 @@ record CaRotationScenario(Cluster cluster, Story story) implements ClusterStory 
     @DisplayName("the CA is replaced without an outage")
     void theAuthorityIsReplaced() {
         try (Drill drill = new Drill(cluster, story)) {
-            Access old = ClusterDirectory.of(cluster).read();
+            Access old = RunningCluster.of(cluster).directory().read();
             Set<String> allocations = drill.web.runningIds();
             operator().rotateCa();
             MutualTls ofOld = MutualTls.client(
-                    old.operator(), ClusterDirectory.of(cluster).read().caCertificatePem());
+                    old.operator(), RunningCluster.of(cluster).directory().read().caCertificatePem());
             drill.reached("no agent accepts a certificate of the old CA", () -> {
-                for (AgentSystem system : AgentSystem.all(cluster)) {
+                for (AgentSystem system : RunningCluster.of(cluster).systems().all()) {
                     assertThat(system.agents()).allSatisfy(node -> {
                         assertThat(system.answers(node))
                                 .as("%s answers the operator", node.name())
@@ -74,11 +73,11 @@ record CaRotationScenario(Cluster cluster, Story story) implements ClusterStory 
         try (Drill drill = new Drill(cluster, story)) {
             NodeSpec node = clients().get(2);
             Instant now = cluster.timeline().instant();
-            Authority next = CertificateRotation.on(cluster).newAuthority(ClusterSecrets.DEFAULT_LIFETIME);
+            Authority next = CertificateRenewal.on(cluster).newAuthority(ClusterSecrets.DEFAULT_LIFETIME);
             Identity identity = next.issue(
                     cluster.topology(),
                     node,
-                    Machine.of(cluster, node).address(),
+                    RunningCluster.of(cluster).machines().of(node).address(),
                     now,
                     ClusterSecrets.DEFAULT_LIFETIME);
             NodeShell shell = cluster.shell(node);

@@ -1,12 +1,11 @@
 package io.nonet.scenarios.drills;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.CertificateRotation;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Service;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import io.nonet.junit.internal.Scenario;
@@ -69,13 +68,13 @@ record CertificateExpiryScenario(Cluster cluster, Story story) implements Cluste
         premise(
                 "its certificate has expired",
                 await("a refusal", LIFETIME.plus(SOON)).pollInterval(Duration.ofSeconds(1)),
-                () -> assertThat(Machine.of(cluster, node())
+                () -> assertThat(RunningCluster.of(cluster).machines().of(node())
                                 .exec(SOON, List.of("consul", "members"))
                                 .stderr())
                         .contains("certificate has expired"));
         operator.rotateCertificates(how, node().name());
         // Nomad may keep its connection to Consul for days. This ends it.
-        AgentSystem.consul(cluster).restart(node());
+        RunningCluster.of(cluster).restarts().restart(RunningCluster.of(cluster).systems().consul(), node());
         return drill.runOn(node());
     }
 

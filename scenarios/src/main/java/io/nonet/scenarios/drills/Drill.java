@@ -1,15 +1,14 @@
 package io.nonet.scenarios.drills;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Readiness;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.KnownDifference;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.TimingError;
 import io.nonet.junit.Story;
 import io.nonet.observe.internal.Notes;
@@ -68,7 +67,7 @@ final class Drill implements ClusterStory, AutoCloseable {
     Drill(Cluster cluster, Story story) {
         this.cluster = cluster;
         this.story = story;
-        this.limit = Readiness.of(cluster).withSlack(Polling.READY_AGAIN);
+        this.limit = RunningCluster.of(cluster).systems().withSlack(Polling.READY_AGAIN);
         this.start = cluster.timeline().nanos();
         this.web = run(shipped("web"));
         premise(
@@ -140,7 +139,7 @@ final class Drill implements ClusterStory, AutoCloseable {
                 () -> await("a line with " + sign, Polling.READY_AGAIN)
                         .pollInterval(Duration.ofMillis(500))
                         .until(
-                                () -> Machine.of(cluster, node)
+                                () -> RunningCluster.of(cluster).machines().of(node)
                                         .log(service, 500)
                                         .lines()
                                         .filter(pattern.asPredicate())

@@ -1,13 +1,13 @@
 package io.nonet.scenarios.drills;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.Injection;
 import io.nonet.chaos.ProcessFault;
 import io.nonet.client.Member;
-import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.GossipRotation;
+import io.nonet.cluster.internal.GossipRotation;
 import io.nonet.cluster.Service;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
@@ -42,7 +42,7 @@ record GossipRotationScenario(Cluster cluster, Story story) implements ClusterSt
         try (Drill drill = new Drill(cluster, story)) {
             Set<String> old = keys();
             NodeSpec away = clients().get(2);
-            GossipRotation rotation = GossipRotation.on(cluster, AgentSystem.consul(cluster));
+            GossipRotation rotation = GossipRotation.on(cluster, RunningCluster.of(cluster).systems().consul());
             try (Injection killed = takeAway(away)) {
                 rotation.install();
                 cluster.shell(leader(Agent.CONSUL)).run("consul members -status=failed");
@@ -51,7 +51,7 @@ record GossipRotationScenario(Cluster cluster, Story story) implements ClusterSt
             step("wait until it is a member again", await("a member", Polling.READY_AGAIN), () -> requireMember(away));
             rotation.run();
             // A restart shows which keys the agent has on its disk.
-            AgentSystem.consul(cluster).restart(away);
+            RunningCluster.of(cluster).restarts().restart(RunningCluster.of(cluster).systems().consul(), away);
             drill.reached(GOAL, () -> requireMember(away));
             operator().rotateGossip(Agent.NOMAD);
             // A failure must quote no key.
@@ -95,7 +95,7 @@ record GossipRotationScenario(Cluster cluster, Story story) implements ClusterSt
 
     private void requireMember(NodeSpec node) {
         assertThat(alive()).contains(node.name());
-        assertThat(AgentSystem.consul(cluster).leader(List.of(node))).isNotNull();
+        assertThat(RunningCluster.of(cluster).systems().consul().leader(List.of(node))).isNotNull();
     }
 
     private List<String> alive() {

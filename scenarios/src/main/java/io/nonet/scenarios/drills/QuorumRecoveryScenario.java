@@ -1,14 +1,14 @@
 package io.nonet.scenarios.drills;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.nonet.cluster.AgentSystem;
+import io.nonet.cluster.internal.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.NoAgreedLeaderException;
 import io.nonet.cluster.NodeShell;
 import io.nonet.cluster.Service;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import io.nonet.junit.internal.Scenario;
@@ -41,13 +41,13 @@ record QuorumRecoveryScenario(Cluster cluster, Story story) implements ClusterSt
     @Test
     @DisplayName("Consul's quorum is recovered by peers.json")
     void consulIsRecovered() {
-        recover(AgentSystem.consul(cluster));
+        recover(RunningCluster.of(cluster).systems().consul());
     }
 
     @Test
     @DisplayName("Nomad's quorum is recovered by peers.json")
     void nomadIsRecovered() {
-        recover(AgentSystem.nomad(cluster));
+        recover(RunningCluster.of(cluster).systems().nomad());
     }
 
     @Test
@@ -55,7 +55,7 @@ record QuorumRecoveryScenario(Cluster cluster, Story story) implements ClusterSt
     @DisplayName("mistake: peers.json has the server's name in place of its id")
     void peersJsonHasAWrongId() {
         try (Drill drill = new Drill(cluster, story)) {
-            AgentSystem consul = AgentSystem.consul(cluster);
+            AgentSystem consul = RunningCluster.of(cluster).systems().consul();
             NodeSpec survivor = loseQuorum(drill, consul);
             writePeers(consul, survivor, survivor.name());
             drill.missed(
@@ -100,7 +100,7 @@ record QuorumRecoveryScenario(Cluster cluster, Story story) implements ClusterSt
                 () -> assertThat(WriteTraffic.readAllFrom(cluster, system.agent(), survivor))
                         .containsAllEntriesOf(old));
         for (NodeSpec lost : without(survivor, system.servers())) {
-            step("lose " + lost.name() + " for good", Machine.of(cluster, lost)::powerOff);
+            step("lose " + lost.name() + " for good", RunningCluster.of(cluster).machines().of(lost)::powerOff);
             cluster.timeline().record(new Observation.NodeState(lost.name(), Optional.empty(), Observation.State.DOWN));
         }
         premise(
@@ -117,9 +117,9 @@ record QuorumRecoveryScenario(Cluster cluster, Story story) implements ClusterSt
         Port port = system.agent() == Agent.CONSUL ? Port.CONSUL_RPC : Port.NOMAD_RPC;
         shell.asCommand(
                 "sv down " + service,
-                () -> Machine.of(cluster, survivor).services().stop(system.service()));
+                () -> RunningCluster.of(cluster).machines().of(survivor).services().stop(system.service()));
         shell.run("echo '[{\"id\": \"%s\", \"address\": \"%s:%d\", \"non_voter\": false}]' >%s/raft/peers.json"
-                .formatted(id, Machine.of(cluster, survivor).address(), port.number(), folder(system)));
+                .formatted(id, RunningCluster.of(cluster).machines().of(survivor).address(), port.number(), folder(system)));
         shell.run("sv up " + service);
     }
 

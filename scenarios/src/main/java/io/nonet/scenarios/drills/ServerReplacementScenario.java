@@ -1,12 +1,12 @@
 package io.nonet.scenarios.drills;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.RaftServer;
-import io.nonet.cluster.AgentSystem;
+import io.nonet.cluster.internal.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Service;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import io.nonet.junit.internal.Scenario;
@@ -42,17 +42,17 @@ record ServerReplacementScenario(Cluster cluster, Story story) implements Cluste
             List<NodeSpec> old = cluster.topology().nodes();
             Set<String> allocations = drill.web.runningIds();
             for (int round = 0; round < 3; round++) {
-                AgentSystem.all(cluster)
+                RunningCluster.of(cluster).systems().all()
                         .forEach(system ->
                                 operator.addNode(system.agent().servers().label()));
                 awaitReady();
-                for (AgentSystem system : AgentSystem.all(cluster)) {
+                for (AgentSystem system : RunningCluster.of(cluster).systems().all()) {
                     cluster.shell(leader(system.agent())).run(system.agent().label() + " operator raft list-peers");
                     operator.removeNodes(system.inRollingOrder(old).get(0).name());
                 }
                 awaitReady();
             }
-            drill.reached(GOAL, () -> AgentSystem.all(cluster).forEach(system -> requireOnlyNewVoters(system, old)));
+            drill.reached(GOAL, () -> RunningCluster.of(cluster).systems().all().forEach(system -> requireOnlyNewVoters(system, old)));
             drill.finish(Drill.Loss.NOTHING);
             check(
                     "the same tasks still run",
@@ -65,14 +65,14 @@ record ServerReplacementScenario(Cluster cluster, Story story) implements Cluste
     @DisplayName("mistake: old servers are switched off before the new ones have votes")
     void nobodyWaitsForTheVotes() {
         try (Drill drill = new Drill(cluster, story)) {
-            AgentSystem consul = AgentSystem.consul(cluster);
+            AgentSystem consul = RunningCluster.of(cluster).systems().consul();
             List<NodeSpec> old = consul.servers();
             // No new server counts as healthy now, like one that has much data to catch up on. A long stabilization
             // time would not do: autopilot ignores it until the leader has led for that long.
             cluster.shell(leader(Agent.CONSUL)).run("consul operator autopilot set-config -last-contact-threshold=1ns");
             for (NodeSpec server : old.subList(0, 2)) {
                 operator().withoutWaiting().addNode(Role.CONSUL_SERVER.label());
-                step("switch " + server.name() + " off at once", Machine.of(cluster, server)::powerOff);
+                step("switch " + server.name() + " off at once", RunningCluster.of(cluster).machines().of(server)::powerOff);
                 cluster.timeline()
                         .record(new Observation.NodeState(server.name(), Optional.empty(), Observation.State.DOWN));
             }
@@ -97,7 +97,7 @@ record ServerReplacementScenario(Cluster cluster, Story story) implements Cluste
                 .allMatch(RaftServer::voter)
                 .map(peer -> peer.address().replaceFirst(":.*", ""))
                 .containsExactlyInAnyOrderElementsOf(system.servers().stream()
-                        .map(server -> Machine.of(cluster, server).address())
+                        .map(server -> RunningCluster.of(cluster).machines().of(server).address())
                         .toList());
     }
 }

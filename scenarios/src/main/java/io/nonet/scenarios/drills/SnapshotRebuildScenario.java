@@ -1,5 +1,7 @@
 package io.nonet.scenarios.drills;
 
+import io.nonet.cluster.internal.SnapshotFile;
+import io.nonet.cluster.internal.ClusterSnapshots;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.nomad.Variable;
@@ -73,13 +75,13 @@ record SnapshotRebuildScenario(Cluster cluster, Story story) implements ClusterS
             saveAndLoseAll(folder);
             premise(
                     "this Nomad keeps its keys outside of its snapshots",
-                    () -> assertThat(folder.resolve(Snapshots.KEYSTORE)).exists());
+                    () -> assertThat(folder.resolve(SnapshotFile.KEYSTORE)).exists());
             operator()
                     .withoutWaiting()
                     .restoreSnapshot(
                             Snapshots.ForeignJobs.STARTED,
-                            Snapshots.file(folder, Agent.CONSUL),
-                            Snapshots.file(folder, Agent.NOMAD));
+                            ClusterSnapshots.file(folder, Agent.CONSUL),
+                            ClusterSnapshots.file(folder, Agent.NOMAD));
             NodeSpec server = cluster.topology().nomadServers().get(0);
             cluster.shell(server).attempt("nomad var get " + VARIABLE + " >/dev/null");
             drill.missed(GOAL, () -> requireVariable(items), server, Service.NOMAD, "no such key .* in keyring");

@@ -1,5 +1,6 @@
 package io.nonet.scenarios.internal;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.nomad.Allocation;
@@ -8,7 +9,6 @@ import io.nonet.client.nomad.JobStub;
 import io.nonet.client.nomad.Node.LastDrain;
 import io.nonet.client.nomad.Nodes;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Workarounds;
 import io.nonet.junit.Story;
 import io.nonet.observe.Observation.NodeState;
@@ -101,7 +101,7 @@ public record Drain(Cluster cluster, Story story, NodeSpec node, DrainSpec spec)
 
     /** One process for each task on the client, even if Nomad no longer knows it: its executor, or the shim of its container. */
     private List<MachineProcess> taskProcesses() {
-        return MachineProcess.matching(Machine.of(cluster, node), MachineProcess.EXECUTOR + "|containerd-shim");
+        return MachineProcess.matching(RunningCluster.of(cluster).machines().of(node), MachineProcess.EXECUTOR + "|containerd-shim");
     }
 
     private String id() {

@@ -1,8 +1,8 @@
 package io.nonet.scenarios.internal;
 
-import io.nonet.cluster.AgentSystem;
+import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.AgentSystem;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.topology.NodeSpec;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +25,7 @@ public record RaftLog(String text) {
     private static final int LINES = 2000;
 
     public static RaftLog of(Cluster cluster, AgentSystem system, NodeSpec server) {
-        return new RaftLog(Machine.of(cluster, server).log(system.service(), LINES));
+        return new RaftLog(RunningCluster.of(cluster).machines().of(server).log(system.service(), LINES));
     }
 
     /** The state that the server entered last, such as {@code candidate}; empty if it logged none. */

@@ -1,5 +1,6 @@
 package io.nonet.scenarios.internal;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,7 +11,7 @@ import io.nonet.chaos.Injections;
 import io.nonet.chaos.NetworkFault;
 import io.nonet.chaos.link.Partition;
 import io.nonet.client.MemberStatus;
-import io.nonet.cluster.AgentSystem;
+import io.nonet.cluster.internal.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.AgentTimers;
 import io.nonet.cluster.internal.KnownDifference;
@@ -56,11 +57,11 @@ public record RaftSteps(Cluster cluster, Story story, AgentSystem system) implem
     private static final int ENOUGH_ATTEMPTS = 5;
 
     public static RaftSteps consul(Cluster cluster, Story story) {
-        return new RaftSteps(cluster, story, AgentSystem.consul(cluster));
+        return new RaftSteps(cluster, story, RunningCluster.of(cluster).systems().consul());
     }
 
     public static RaftSteps nomad(Cluster cluster, Story story) {
-        return new RaftSteps(cluster, story, AgentSystem.nomad(cluster));
+        return new RaftSteps(cluster, story, RunningCluster.of(cluster).systems().nomad());
     }
 
     /** Finds the leader that all servers agree on, as a step. */

@@ -1,10 +1,10 @@
 package io.nonet.scenarios.internal;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static io.nonet.cluster.internal.AgentTimers.seconds;
 import static io.nonet.scenarios.workload.Polling.await;
 
 import io.nonet.client.ClientException;
-import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.NoAgreedLeaderException;
 import io.nonet.cluster.internal.AgentTimers;
@@ -38,7 +38,7 @@ public final class Replacement {
         this.story = story;
         this.rescheduleDelay = rescheduleDelay;
         this.heartbeats = new Heartbeats(cluster, story);
-        this.timers = AgentSystem.nomad(cluster).timers();
+        this.timers = RunningCluster.of(cluster).systems().nomad().timers();
     }
 
     /** Call this before the client is lost: it remembers the leader's term. */

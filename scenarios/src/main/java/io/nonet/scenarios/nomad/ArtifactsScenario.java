@@ -1,12 +1,12 @@
 package io.nonet.scenarios.nomad;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.Capability;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.docker.internal.SideContainer;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
@@ -67,7 +67,7 @@ record ArtifactsScenario(Cluster cluster, Story story) implements ClusterStory {
     /** Why the download failed. From Nomad 1.5 on the event no longer says why, only the client's log does. */
     private String reason(Task task) {
         Allocation allocation = task.allocation();
-        String log = Machine.of(cluster, allocation.nodeName())
+        String log = RunningCluster.of(cluster).machines().of(allocation.nodeName())
                 .log(Service.NOMAD, LINES)
                 .lines()
                 .filter(line -> line.contains(allocation.id()))

@@ -1,5 +1,6 @@
 package io.nonet.scenarios.nomad;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -149,7 +150,7 @@ record BatchUnderFaultScenario(Cluster cluster, Story story) implements BatchWor
     /** Waits until the client is back. It may start its old tasks again until it learns that they are lost: nomad issue 17424. */
     private void awaitReturn(String client, Set<String> lost, Marks before) {
         awaitReady();
-        Machine machine = Machine.of(cluster, client);
+        Machine machine = RunningCluster.of(cluster).machines().of(client);
         check(
                 "no task runs on " + client + " any more",
                 Safety.within(

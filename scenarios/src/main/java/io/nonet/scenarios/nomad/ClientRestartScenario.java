@@ -1,16 +1,15 @@
 package io.nonet.scenarios.nomad;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static io.nonet.scenarios.assertions.NonetAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.ProcessFault;
 import io.nonet.chaos.ProcessFault.Action;
 import io.nonet.client.consul.ServiceInstance;
-import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.AgentTimers;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import io.nonet.junit.internal.Scenario;
@@ -75,7 +74,7 @@ record ClientRestartScenario(Cluster cluster, Story story) implements ClusterSto
 
     private void restartAgent(NodeSpec client, ServiceTraffic traffic) {
         // If a heartbeat is due just when the agent stops, Nomad's leader replaces its tasks after this time.
-        Duration grace = AgentSystem.nomad(cluster).timers().heartbeatGrace();
+        Duration grace = RunningCluster.of(cluster).systems().nomad().timers().heartbeatGrace();
         Bound bound = new Bound(grace.toMillis() / 1e3, "s", "heartbeat_grace " + AgentTimers.seconds(grace) + " s");
         ProcessFault fault = new ProcessFault(client.name(), Service.NOMAD, Action.RESTART);
         try (var restart = inject("restart the Nomad agent of " + client.name(), fault)) {
@@ -92,7 +91,7 @@ record ClientRestartScenario(Cluster cluster, Story story) implements ClusterSto
 
     /** The web server's main processes on this client, without workers, whether or not Nomad knows them. */
     private List<MachineProcess> processes(NodeSpec client) {
-        return MachineProcess.matching(Machine.of(cluster, client), "nginx: master");
+        return MachineProcess.matching(RunningCluster.of(cluster).machines().of(client), "nginx: master");
     }
 
     /** Ids of all instances in Consul, healthy or not. */

@@ -1,5 +1,6 @@
 package io.nonet.scenarios.nomad;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,7 +10,6 @@ import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.Node;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
@@ -175,7 +175,7 @@ record DriversScenario(Cluster cluster, Story story) implements ClusterStory {
 
     private void onEachClient(String... command) {
         for (NodeSpec client : clients()) {
-            Machine.of(cluster, client)
+            RunningCluster.of(cluster).machines().of(client)
                     .run(Duration.ofSeconds(30), String.join(" ", command) + " fails", List.of(command));
         }
     }

@@ -1,12 +1,12 @@
 package io.nonet.scenarios.nomad;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.MachineFault;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Service;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import io.nonet.junit.internal.Scenario;
@@ -116,15 +116,15 @@ record KeepingTheCountScenario(Cluster cluster, Story story) implements ClusterS
                     "the task's processes run on the client",
                     () -> assertThat(processes).isNotEmpty());
             try (var traffic = workload.askFor("web")) {
-                String agent = Machine.of(cluster, victim()).services().processId(Service.NOMAD);
+                String agent = RunningCluster.of(cluster).machines().of(victim()).services().processId(Service.NOMAD);
                 step(
                         "kill the Nomad agent of " + victim().name(),
-                        () -> Machine.of(cluster, victim()).services().kill(Service.NOMAD));
+                        () -> RunningCluster.of(cluster).machines().of(victim()).services().kill(Service.NOMAD));
                 step(
                         "wait until another agent runs in its place",
                         await("another agent", SOON),
                         () -> assertThat(
-                                        Machine.of(cluster, victim()).services().processId(Service.NOMAD))
+                                        RunningCluster.of(cluster).machines().of(victim()).services().processId(Service.NOMAD))
                                 .isNotEmpty()
                                 .isNotEqualTo(agent));
                 awaitReady();
@@ -160,7 +160,7 @@ record KeepingTheCountScenario(Cluster cluster, Story story) implements ClusterS
                 () -> assertThat(killed).isNotEmpty());
         step(
                 "kill the task's processes on " + victim().name(),
-                () -> Machine.of(cluster, victim()).exec(Duration.ofSeconds(5), List.of("pkill", "-KILL", "nginx")));
+                () -> RunningCluster.of(cluster).machines().of(victim()).exec(Duration.ofSeconds(5), List.of("pkill", "-KILL", "nginx")));
         long start = now();
         premise("the killed processes are gone", () -> assertThat(processes()).doesNotContainAnyElementsOf(killed));
         step("wait until the job has its full count again", await("all tasks running again", RESTARTED.twice()), () -> {
@@ -202,7 +202,7 @@ record KeepingTheCountScenario(Cluster cluster, Story story) implements ClusterS
 
     /** Ids of the web server's processes on the victim, whether or not Nomad knows them. */
     private List<String> processes() {
-        return MachineProcess.matching(Machine.of(cluster, victim()), "^[^ ]*nginx").stream()
+        return MachineProcess.matching(RunningCluster.of(cluster).machines().of(victim()), "^[^ ]*nginx").stream()
                 .map(MachineProcess::id)
                 .toList();
     }

@@ -1,5 +1,6 @@
 package io.nonet.scenarios.nomad;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,7 +9,6 @@ import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobPlan;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Service;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import io.nonet.junit.internal.Scenario;
@@ -39,7 +39,7 @@ record PlacementScenario(Cluster cluster, Story story) implements ClusterStory {
         NodeSpec late = clients().get(2);
         step("remove " + late.name() + " from the cluster", () -> {
             String id = registered(late).id();
-            Machine.of(cluster, late).services().stop(Service.NOMAD);
+            RunningCluster.of(cluster).machines().of(late).services().stop(Service.NOMAD);
             cluster.nomad().nodes().purge(id);
         });
         RunningJob everywhere =
@@ -49,7 +49,7 @@ record PlacementScenario(Cluster cluster, Story story) implements ClusterStory {
                 () -> awaitNodes(everywhere, clients().subList(0, 2), SOON));
         step(
                 "let " + late.name() + " join",
-                () -> Machine.of(cluster, late).services().start(Service.NOMAD));
+                () -> RunningCluster.of(cluster).machines().of(late).services().start(Service.NOMAD));
         check(
                 "the system job runs once on each client, also on the new one",
                 () -> awaitNodes(everywhere, clients(), SOON.plus(FIRST_HEARTBEAT)));

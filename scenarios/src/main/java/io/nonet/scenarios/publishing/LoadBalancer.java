@@ -1,5 +1,6 @@
 package io.nonet.scenarios.publishing;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static io.nonet.scenarios.workload.Polling.SOON;
 import static io.nonet.scenarios.workload.Polling.await;
 
@@ -8,7 +9,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.internal.Access;
-import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.docker.internal.SideContainer;
 import io.nonet.observe.Observation.LogLine;
@@ -98,15 +98,15 @@ record LoadBalancer(Cluster cluster, LoadBalancerType type, SideContainer contai
 
     private static List<MachineFile> files(Cluster cluster, LoadBalancerType type) {
         Map<String, String> values = new HashMap<>();
-        Machine.all(cluster).forEach(machine -> values.put(machine.node().name(), machine.address()));
-        values.put("gossip-key", gossipKey(Machine.all(cluster).get(0)));
+        RunningCluster.of(cluster).machines().all().forEach(machine -> values.put(machine.node().name(), machine.address()));
+        values.put("gossip-key", gossipKey(RunningCluster.of(cluster).machines().all().get(0)));
         List<MachineFile> files = new ArrayList<>();
         for (String file : type.files()) {
             files.add(ownerOnly(
                     file,
                     fillIn(Resources.text(LoadBalancer.class, "/publishing/" + type.label() + "/" + file), values)));
         }
-        Access access = ClusterDirectory.of(cluster).read();
+        Access access = RunningCluster.of(cluster).directory().read();
         files.add(ownerOnly("ca.pem", access.caCertificatePem()));
         files.add(ownerOnly("client.pem", access.operator().certificatePem()));
         files.add(ownerOnly("client-key.pem", access.operator().privateKeyPem()));

@@ -1,5 +1,6 @@
 package io.nonet.scenarios.publishing;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.Member;
@@ -7,7 +8,6 @@ import io.nonet.client.MemberStatus;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.DrainSpec;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Readiness;
 import io.nonet.cluster.internal.Capability;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
@@ -148,6 +148,6 @@ record PublishingScenario(Cluster cluster, Story story) implements ClusterStory 
         check(
                 "the cluster is ready",
                 await("readiness", SOON),
-                () -> assertThat(Readiness.of(cluster).problems()).isEmpty());
+                () -> assertThat(RunningCluster.of(cluster).readiness().check().problems()).isEmpty());
     }
 }

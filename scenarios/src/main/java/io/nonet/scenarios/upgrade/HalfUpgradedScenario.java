@@ -1,8 +1,9 @@
 package io.nonet.scenarios.upgrade;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.cluster.AgentSystem;
+import io.nonet.cluster.internal.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
@@ -40,7 +41,7 @@ public record HalfUpgradedScenario(Cluster cluster, Story story) implements Clus
     @DisplayName("a half-upgraded Consul survives an election and a partition")
     @Tag("consul")
     void consulIsHalfUpgraded() {
-        upgradeHalf(AgentSystem.consul(cluster));
+        upgradeHalf(RunningCluster.of(cluster).systems().consul());
         new LeaderElectionScenario(cluster, story).consulElectsAnotherLeaderAndLosesNothing();
         new PartitionScenario(cluster, story).consulsLeaderInABlackHole();
     }
@@ -49,7 +50,7 @@ public record HalfUpgradedScenario(Cluster cluster, Story story) implements Clus
     @DisplayName("a half-upgraded Nomad survives an election, a partition and a drain")
     @Tag("nomad")
     void nomadIsHalfUpgraded() {
-        upgradeHalf(AgentSystem.nomad(cluster));
+        upgradeHalf(RunningCluster.of(cluster).systems().nomad());
         new LeaderElectionScenario(cluster, story).nomadElectsAnotherLeaderAndLosesNothing();
         new PartitionScenario(cluster, story).nomadsLeaderInABlackHole();
         new NodeDrainScenario(cluster, story).aServiceMovesOneByOneAndNoRequestFails();

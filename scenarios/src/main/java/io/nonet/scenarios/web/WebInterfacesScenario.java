@@ -1,11 +1,10 @@
 package io.nonet.scenarios.web;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.BrowserCertificate;
-import io.nonet.cluster.internal.ClusterDirectory;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.WebInterfaces;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
@@ -133,7 +132,7 @@ record WebInterfacesScenario(Cluster cluster, Story story, RunFolder folder) imp
     }
 
     private List<MachineFile> authority() {
-        return List.of(file("ca.pem", ClusterDirectory.of(cluster).read().caCertificatePem()));
+        return List.of(file("ca.pem", RunningCluster.of(cluster).directory().read().caCertificatePem()));
     }
 
     /**
@@ -142,7 +141,7 @@ record WebInterfacesScenario(Cluster cluster, Story story, RunFolder folder) imp
      */
     private List<MachineFile> certificate() {
         BrowserCertificate certificate = BrowserCertificate.of(
-                cluster.name(), ClusterDirectory.of(cluster).read());
+                cluster.name(), RunningCluster.of(cluster).directory().read());
         return List.of(
                 file("operator.p12.base64", Base64.getEncoder().encodeToString(certificate.file())),
                 file("password", certificate.password() + "\n"));
@@ -154,7 +153,7 @@ record WebInterfacesScenario(Cluster cluster, Story story, RunFolder folder) imp
 
     private WebInterfaces web() {
         return WebInterfaces.of(
-                Machine.of(cluster, cluster.topology().consulServers().get(0)),
-                Machine.of(cluster, cluster.topology().nomadServers().get(0)));
+                RunningCluster.of(cluster).machines().of(cluster.topology().consulServers().get(0)),
+                RunningCluster.of(cluster).machines().of(cluster.topology().nomadServers().get(0)));
     }
 }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.ClusterLauncher;
+import io.nonet.cluster.internal.ClusterLauncher;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.MachineException;
@@ -124,7 +124,7 @@ class EngineTroubleIT {
 
     @Test
     void aStreamThatBreaksRepeatsNoCommandAndKeepsTheAddresses() throws IOException {
-        Machine machine = Machine.all(cluster).getFirst();
+        Machine machine = RunningCluster.of(cluster).machines().all().getFirst();
         URI address = machine.consul();
         Supplier<ExecResult> running =
                 Parallel.begin(() -> machine.exec(LIMIT, List.of("sh", "-c", "echo ran >>/tmp/runs; sleep 30")));
@@ -173,9 +173,9 @@ class EngineTroubleIT {
         assertThatThrownBy(() -> cluster.consul().kv().put("key", "value"))
                 .isInstanceOf(EnvironmentUnusableException.class)
                 .hasMessageContaining("stalled");
-        assertThatThrownBy(() -> Machine.all(cluster).getFirst().isUp())
+        assertThatThrownBy(() -> RunningCluster.of(cluster).machines().all().getFirst().isUp())
                 .isInstanceOf(EnvironmentUnusableException.class);
-        assertThatThrownBy(() -> Machine.all(cluster).getFirst().exec(LIMIT, List.of("true")))
+        assertThatThrownBy(() -> RunningCluster.of(cluster).machines().all().getFirst().exec(LIMIT, List.of("true")))
                 .isInstanceOf(EnvironmentUnusableException.class);
         assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(LIMIT);
 

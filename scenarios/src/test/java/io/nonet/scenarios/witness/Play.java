@@ -10,9 +10,7 @@ import io.nonet.chaos.ProcessFault;
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.DrainSpec;
-import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Readiness;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.LateChecks;
 import io.nonet.cluster.internal.Machine;
@@ -107,7 +105,7 @@ final class Play {
             cluster.nomad().jobs().remove(name);
             cluster.endDrains();
         });
-        Readiness.of(cluster).recover(Polling.READY_AGAIN);
+        RunningCluster.of(cluster).readiness().check().recover(Polling.READY_AGAIN);
         await("the end of its processes", Polling.READY_AGAIN)
                 .until(
                         () -> onClient("touch log; tail -n 1 log | cut -d ' ' -f 1")
@@ -300,7 +298,7 @@ final class Play {
             default -> {
                 leader();
                 NodeSpec old =
-                        killedLeader.orElse(AgentSystem.nomad(cluster).servers().get(step.number() % 3));
+                        killedLeader.orElse(RunningCluster.of(cluster).systems().nomad().servers().get(step.number() % 3));
                 ask(
                         Claim.AWAIT_LEADER,
                         0,
@@ -330,7 +328,7 @@ final class Play {
                                 .json()
                                 .asText(),
                         found -> !found.isEmpty());
-        NodeSpec leader = Machine.all(cluster).stream()
+        NodeSpec leader = RunningCluster.of(cluster).machines().all().stream()
                 .filter(machine -> address.startsWith(machine.address() + ":"))
                 .findFirst()
                 .orElseThrow()
@@ -432,7 +430,7 @@ final class Play {
     private Machine client() {
         return cluster.topology().nomadClients().stream()
                 .filter(client -> !victim.equals(Optional.of(client)))
-                .map(node -> Machine.of(cluster, node))
+                .map(node -> RunningCluster.of(cluster).machines().of(node))
                 .findFirst()
                 .orElseThrow();
     }

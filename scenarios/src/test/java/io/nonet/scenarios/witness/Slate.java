@@ -11,8 +11,6 @@ import io.nonet.client.consul.ConsulClient;
 import io.nonet.client.consul.SessionSpec;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Readiness;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.topology.Agent;
 import java.time.Duration;
@@ -61,12 +59,12 @@ record Slate(Map<String, String> parts) {
             }
             parts.put(
                     node.name(),
-                    Machine.of(cluster, node)
+                    RunningCluster.of(cluster).machines().of(node)
                             .exec(Duration.ofSeconds(30), List.of("sh", "-c", ON_A_MACHINE))
                             .stdout());
         });
         parts.put("faults", Chaos.on(cluster).active().toString());
-        parts.put("problems", Readiness.of(cluster).problems().toString());
+        parts.put("problems", RunningCluster.of(cluster).readiness().check().problems().toString());
         parts.put("the lock is free", Boolean.toString(tryLock(cluster.consul())));
         return new Slate(parts);
     }

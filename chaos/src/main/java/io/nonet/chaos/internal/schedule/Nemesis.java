@@ -1,7 +1,8 @@
 package io.nonet.chaos.internal.schedule;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.chaos.FaultException;
-import io.nonet.chaos.FaultInjector;
+import io.nonet.chaos.internal.fault.FaultInjector;
 import io.nonet.chaos.Injection;
 import io.nonet.chaos.UnsupportedFaultException;
 import io.nonet.chaos.VacuousFaultException;
@@ -12,7 +13,6 @@ import io.nonet.client.ClientException;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NotReadyException;
-import io.nonet.cluster.Readiness;
 import io.nonet.topology.TopologyException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -55,9 +55,9 @@ public final class Nemesis {
 
     /** A nemesis for this cluster, which may have been launched by another process. */
     public static Nemesis on(Cluster cluster) {
-        return new Nemesis(cluster, FaultInjector.on(cluster), limit -> {
+        return new Nemesis(cluster, new FaultInjector(cluster), limit -> {
             try {
-                Readiness.of(cluster).heal(limit);
+                RunningCluster.of(cluster).readiness().check().heal(limit);
                 return List.of();
             } catch (NotReadyException e) {
                 return e.problems();

@@ -4,9 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.nonet.chaos.Fault;
 import io.nonet.chaos.NetworkFault;
-import io.nonet.chaos.SeededRandom;
 import io.nonet.chaos.internal.schedule.Schedule.Entry;
-import io.nonet.chaos.link.LinkProof;
+import io.nonet.chaos.link.internal.LinkProof;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
 import java.time.Duration;

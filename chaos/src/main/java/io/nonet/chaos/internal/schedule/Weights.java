@@ -1,8 +1,7 @@
 package io.nonet.chaos.internal.schedule;
 
 import io.nonet.chaos.ClockFault;
-import io.nonet.chaos.Fault.Kind;
-import io.nonet.chaos.SeededRandom;
+
 import io.nonet.topology.TopologyException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -18,11 +17,11 @@ import java.util.stream.Stream;
 /**
  * The relative frequency of each kind of fault in random schedules.
  *
- * @param all in the order of {@link Kind}; kinds that are missing or have the weight 0 do not occur
+ * @param all in the order of {@link FaultKind}; kinds that are missing or have the weight 0 do not occur
  */
 public record Weights(List<Weight> all) {
     /** The default weights: mostly partitions and kills. */
-    public static final Weights DEFAULT = new Weights(Stream.of(Kind.values())
+    public static final Weights DEFAULT = new Weights(Stream.of(FaultKind.values())
             .map(kind -> new Weight(kind, kind.defaultWeight()))
             .toList());
 
@@ -31,7 +30,7 @@ public record Weights(List<Weight> all) {
     private static final Pattern PART = Pattern.compile("([a-z-]+)=([0-9]{1,4})");
 
     /** The weight of one kind, from 0 to 1000. */
-    public record Weight(Kind kind, int value) {
+    public record Weight(FaultKind kind, int value) {
         /** @throws TopologyException if it is out of range */
         public Weight {
             if (value < 0 || value > MOST_WEIGHT) {
@@ -43,7 +42,7 @@ public record Weights(List<Weight> all) {
 
     /** @throws TopologyException if a kind has two weights, or all weights are 0 */
     public Weights {
-        Set<Kind> seen = EnumSet.noneOf(Kind.class);
+        Set<FaultKind> seen = EnumSet.noneOf(FaultKind.class);
         for (Weight weight : all) {
             if (!seen.add(weight.kind())) {
                 throw new TopologyException(
@@ -77,22 +76,21 @@ public record Weights(List<Weight> all) {
         return new Weights(weights);
     }
 
-    private static Kind kind(String label) {
-        if (label.equals(ClockFault.KIND)) {
-            throw ClockFault.unsupported();
-        }
-        return Kind.supported().stream()
+    private static FaultKind kind(String label) {
+        
+        if (label.equals(ClockFault.KIND)) { throw ClockFault.unsupported(); }
+return FaultKind.all().stream()
                 .filter(kind -> kind.label().equals(label))
                 .findFirst()
                 .orElseThrow(() -> {
-                    String known = Kind.supported().stream().map(Kind::label).collect(Collectors.joining(", "));
+                    String known = FaultKind.all().stream().map(FaultKind::label).collect(Collectors.joining(", "));
                     return new TopologyException(RULE, "one of " + known, label);
                 });
     }
 
     /** Draws a kind; one with twice the weight is drawn twice as often. */
-    Kind draw(SeededRandom random) {
-        List<Kind> tickets = new ArrayList<>();
+    FaultKind draw(SeededRandom random) {
+        List<FaultKind> tickets = new ArrayList<>();
         all.forEach(weight -> tickets.addAll(Collections.nCopies(weight.value(), weight.kind())));
         return random.oneOf(tickets);
     }

@@ -1,10 +1,10 @@
 package io.nonet.chaos.internal.workload;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.chaos.internal.workload.Recorder.CallResult;
 import io.nonet.chaos.internal.workload.Registers.Entry;
 import io.nonet.chaos.internal.workload.Registers.VariableRegisters;
 import io.nonet.client.consul.Consistency;
-import io.nonet.cluster.AgentSystem;
 import io.nonet.topology.NodeSpec;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -50,7 +50,7 @@ final class RegisterClient implements Runnable {
             clients.add(ofConsul(context, agent, "register", false, Consistency.values()));
         }
         // Clients of their own, because the others may be waiting for a leader, which stale reads do not need.
-        for (NodeSpec server : AgentSystem.consul(context.cluster()).servers()) {
+        for (NodeSpec server : RunningCluster.of(context.cluster()).systems().consul().servers()) {
             clients.add(ofConsul(context, server, "stale reader", true, Consistency.STALE));
         }
         return WorkloadClients.start(clients);

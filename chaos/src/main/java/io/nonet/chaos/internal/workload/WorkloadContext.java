@@ -1,10 +1,11 @@
 package io.nonet.chaos.internal.workload;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.chaos.internal.workload.Registers.ConsulRegisters;
 import io.nonet.client.ClientException;
 import io.nonet.client.consul.ConsulClient;
 import io.nonet.client.nomad.NomadClient;
-import io.nonet.cluster.AgentSystem;
+import io.nonet.cluster.internal.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.topology.NodeSpec;
@@ -31,14 +32,14 @@ record WorkloadContext(Cluster cluster, String prefix, Random random) {
 
     /** All Consul servers, because any of them may be cut off, and some agents in client mode. */
     List<NodeSpec> consulAgents() {
-        return Stream.concat(AgentSystem.consul(cluster).servers().stream(), agentsInClientMode().stream())
+        return Stream.concat(RunningCluster.of(cluster).systems().consul().servers().stream(), agentsInClientMode().stream())
                 .distinct()
                 .toList();
     }
 
     /** Some of Consul's agents in client mode; its servers if it has no others. */
     List<NodeSpec> agentsInClientMode() {
-        AgentSystem consul = AgentSystem.consul(cluster);
+        AgentSystem consul = RunningCluster.of(cluster).systems().consul();
         List<NodeSpec> others = consul.agents().stream()
                 .filter(node -> !node.is(Role.CONSUL_SERVER))
                 .limit(CLIENTS_IN_CLIENT_MODE)

@@ -1,14 +1,15 @@
 package io.nonet.chaos.link.internal;
 
+import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.OwnServices;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.nonet.client.consul.Consistency;
 import io.nonet.client.consul.ConsulClient;
 import io.nonet.client.nomad.NomadClient;
-import io.nonet.cluster.AgentSystem;
+import io.nonet.cluster.internal.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Gateways;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.TimeoutRetry;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Port;
@@ -100,7 +101,7 @@ public record ServiceCatalog(Cluster cluster) {
         return !cluster.topology().hasConsul()
                 ? List.of()
                 : consul(client -> client.catalog().services()).keySet().stream()
-                        .filter(name -> !AgentSystem.OWN_SERVICES.contains(name)
+                        .filter(name -> !OwnServices.NAMES.contains(name)
                                 && !(cluster.topology().vault() && name.equals("vault")))
                         .toList();
     }
@@ -113,20 +114,20 @@ public record ServiceCatalog(Cluster cluster) {
 
     private <T> T consul(Function<ConsulClient, T> call) {
         return first(
-                AgentSystem.consul(cluster),
+                RunningCluster.of(cluster).systems().consul(),
                 (server, limit) ->
                         call.apply(cluster.consul(server).withCallTimeout(limit).with(Consistency.STALE)));
     }
 
     private <T> T nomad(Function<NomadClient, T> call) {
         return first(
-                AgentSystem.nomad(cluster),
+                RunningCluster.of(cluster).systems().nomad(),
                 (server, limit) ->
                         call.apply(cluster.nomad(server).withCallTimeout(limit).stale()));
     }
 
     private <T> T first(AgentSystem system, BiFunction<NodeSpec, Duration, T> call) {
-        Duration limit = Machine.all(cluster).get(0).hostSpeed().stretch(TO_ANSWER);
+        Duration limit = RunningCluster.of(cluster).machines().all().get(0).hostSpeed().stretch(TO_ANSWER);
         return TimeoutRetry.firstOf(system.servers(), limit, call, server -> !system.answers(server));
     }
 }

@@ -1,5 +1,6 @@
 package io.nonet.chaos.link.internal;
 
+import io.nonet.cluster.internal.RunningCluster;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.internal.Json;
 import io.nonet.client.nomad.NomadAcl;
@@ -58,7 +59,7 @@ public record TaskTraffic(Cluster cluster) {
 
     /** The clients whose machines are up. */
     public List<Machine> clients() {
-        return thoseUp(Machine.all(cluster).stream()
+        return thoseUp(RunningCluster.of(cluster).machines().all().stream()
                 .filter(machine -> machine.node().is(Role.NOMAD_CLIENT))
                 .toList());
     }
@@ -100,8 +101,8 @@ public record TaskTraffic(Cluster cluster) {
                 .put("subnet", subnet())
                 .put("patience", machine.hostSpeed().stretch(ORDER_TIMEOUT).toSeconds());
         order.putArray("calls");
-        Machine.all(cluster).stream().map(Machine::address).forEach(order.putArray("nodes")::add);
-        Machine.all(cluster).stream()
+        RunningCluster.of(cluster).machines().all().stream().map(Machine::address).forEach(order.putArray("nodes")::add);
+        RunningCluster.of(cluster).machines().all().stream()
                 .filter(other -> other.node().is(Role.NOMAD_CLIENT))
                 .map(Machine::address)
                 .forEach(order.putArray("clients")::add);
@@ -112,7 +113,7 @@ public record TaskTraffic(Cluster cluster) {
         return cluster.topology()
                 .subnet()
                 .map(Subnet::toString)
-                .orElseGet(() -> Machine.all(cluster).get(0).address().replaceFirst("\\d+$", "0/24"));
+                .orElseGet(() -> RunningCluster.of(cluster).machines().all().get(0).address().replaceFirst("\\d+$", "0/24"));
     }
 
     /** The lines that the scripts print; none if the machine never got them. */
@@ -127,7 +128,7 @@ public record TaskTraffic(Cluster cluster) {
 
     /** Ends an order. Returns the number of packets of callers that it has met. */
     public long remove(String id) {
-        return remove(id, thoseUp(Machine.all(cluster)));
+        return remove(id, thoseUp(RunningCluster.of(cluster).machines().all()));
     }
 
     private static long remove(String id, List<Machine> machines) {
@@ -150,7 +151,7 @@ public record TaskTraffic(Cluster cluster) {
     public Map<String, String> losses(String id) {
         Map<String, String> losses = new LinkedHashMap<>();
         Parallel.byItem(
-                        thoseUp(Machine.all(cluster)),
+                        thoseUp(RunningCluster.of(cluster).machines().all()),
                         machine -> machine.run(
                                 LIMIT,
                                 "cannot check the rules for its tasks",

@@ -3,7 +3,7 @@ package io.nonet.chaos.internal.schedule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.NetworkFault;
-import io.nonet.chaos.link.LinkProof;
+import io.nonet.chaos.link.internal.LinkProof;
 import io.nonet.topology.Layout;
 import io.nonet.topology.Topology;
 import java.time.Duration;

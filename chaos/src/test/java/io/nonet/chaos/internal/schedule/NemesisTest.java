@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.chaos.Fault;
-import io.nonet.chaos.TestingCluster;
-import io.nonet.chaos.TestingFaults;
+import io.nonet.chaos.internal.fault.TestingCluster;
+import io.nonet.chaos.internal.fault.TestingFaults;
 import io.nonet.chaos.internal.schedule.ScheduleEvent.What;
 import io.nonet.chaos.internal.schedule.ScheduleResult.Failure;
 import io.nonet.cluster.Cluster;

@@ -7,8 +7,6 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.nonet.chaos.Fault;
-import io.nonet.chaos.SeededRandom;
 import io.nonet.chaos.internal.schedule.Schedule.Entry;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
@@ -94,7 +92,7 @@ class ScheduleGeneratorTest {
     @Test
     void everyKindDrawsFaultsOfThatKind() {
         SeededRandom draw = new SeededRandom(1);
-        for (Fault.Kind kind : Fault.Kind.supported()) {
+        for (FaultKind kind : FaultKind.all()) {
             assertThat(kind.draw(draw, NINE).kind()).isEqualTo(kind.label());
         }
     }
@@ -102,7 +100,7 @@ class ScheduleGeneratorTest {
     @Test
     void everyKindCanBeSavedAndRead() {
         SeededRandom draw = new SeededRandom(1);
-        for (Fault.Kind kind : Fault.Kind.supported()) {
+        for (FaultKind kind : FaultKind.all()) {
             Schedule schedule = schedule(entry(0, 1, kind.draw(draw, NINE)));
             assertThat(ScheduleFile.parse("x.json", ScheduleFile.text(schedule)))
                     .isEqualTo(schedule);

@@ -3,8 +3,7 @@ package io.nonet.chaos.internal.schedule;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.nonet.chaos.Fault.Kind;
-import io.nonet.chaos.SeededRandom;
+
 import io.nonet.chaos.UnsupportedFaultException;
 import io.nonet.topology.TopologyException;
 import java.util.EnumSet;
@@ -19,7 +18,7 @@ class WeightsTest {
         Weights weights = Weights.parse("kill=3,partition=5");
 
         assertThat(weights.all())
-                .containsExactly(new Weights.Weight(Kind.PARTITION, 5), new Weights.Weight(Kind.KILL, 3));
+                .containsExactly(new Weights.Weight(FaultKind.PARTITION, 5), new Weights.Weight(FaultKind.KILL, 3));
         assertThat(Weights.parse(weights.toString())).isEqualTo(weights);
         assertThat(Weights.parse(Weights.DEFAULT.toString())).isEqualTo(Weights.DEFAULT);
     }
@@ -32,7 +31,7 @@ class WeightsTest {
     /** Another kind would change the schedules of all seeds. */
     @Test
     void theDefaultHasTheKindsOfTheFirstRelease() {
-        assertThat(drawn(Weights.DEFAULT)).isEqualTo(EnumSet.range(Kind.PARTITION, Kind.MACHINE_DOWN));
+        assertThat(drawn(Weights.DEFAULT)).isEqualTo(EnumSet.range(FaultKind.PARTITION, FaultKind.MACHINE_DOWN));
     }
 
     @Test
@@ -44,7 +43,7 @@ class WeightsTest {
 
     @Test
     void neverDrawsAKindWithWeightZero() {
-        assertThat(drawn(Weights.parse("kill=0,loss=1,pause=1"))).containsExactly(Kind.LOSS, Kind.PAUSE);
+        assertThat(drawn(Weights.parse("kill=0,loss=1,pause=1"))).containsExactly(FaultKind.LOSS, FaultKind.PAUSE);
     }
 
     @Test
@@ -53,7 +52,7 @@ class WeightsTest {
         Weights weights = Weights.parse("kill=9,loss=1");
         int kills = 0;
         for (int i = 0; i < 1000; i++) {
-            kills += weights.draw(draw) == Kind.KILL ? 1 : 0;
+            kills += weights.draw(draw) == FaultKind.KILL ? 1 : 0;
         }
         assertThat(kills).isBetween(850, 950);
     }
@@ -79,9 +78,9 @@ class WeightsTest {
                 .hasMessageContaining("at least one weight above 0");
     }
 
-    private static Set<Kind> drawn(Weights weights) {
+    private static Set<FaultKind> drawn(Weights weights) {
         SeededRandom draw = new SeededRandom(1);
-        Set<Kind> kinds = EnumSet.noneOf(Kind.class);
+        Set<FaultKind> kinds = EnumSet.noneOf(FaultKind.class);
         for (int i = 0; i < 1000; i++) {
             kinds.add(weights.draw(draw));
         }

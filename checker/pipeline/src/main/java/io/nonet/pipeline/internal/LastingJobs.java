@@ -1,7 +1,7 @@
 package io.nonet.pipeline.internal;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.jobs.internal.KeptData;
 import io.nonet.jobs.internal.fit.FittedCluster;
@@ -159,7 +159,7 @@ public final class LastingJobs {
             variables.addAll(file.needs().nomadVariables().keySet());
         }
         List<Outcome> outcomes = new ArrayList<>(
-                new LastingStart(cluster, run).run(jobs, KeptData.of(ClusterDirectory.of(cluster), keys, variables)));
+                new LastingStart(cluster, run).run(jobs, KeptData.of(RunningCluster.of(cluster).directory(), keys, variables)));
         outcomes.addAll(refused.values());
         return outcomes;
     }

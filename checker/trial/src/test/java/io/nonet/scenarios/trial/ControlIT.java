@@ -87,7 +87,7 @@ class ControlIT {
 
     @Test
     void aJobIsNotBlamedOnClientsThatCannotStartASoundOneEither(Cluster cluster) {
-        cluster.topology().nomadClients().forEach(client -> move(Machine.of(cluster, client), NGINX, NGINX + ".away"));
+        cluster.topology().nomadClients().forEach(client -> move(RunningCluster.of(cluster).machines().of(client), NGINX, NGINX + ".away"));
         try {
             TrialResult result = Trial.of(ShippedJobFiles.read("web"))
                     .against(ROLLING_UPDATE)
@@ -98,7 +98,7 @@ class ControlIT {
         } finally {
             cluster.topology()
                     .nomadClients()
-                    .forEach(client -> move(Machine.of(cluster, client), NGINX + ".away", NGINX));
+                    .forEach(client -> move(RunningCluster.of(cluster).machines().of(client), NGINX + ".away", NGINX));
         }
     }
 

@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.junit.NonetExtension;
 import io.nonet.observe.Verdict;
 import io.nonet.scenarios.SmallTopology;
@@ -70,7 +69,7 @@ class LastingHarmIT {
     }
 
     private static void detach(Cluster cluster, Allocation allocation) {
-        Machine.of(cluster, allocation.nodeName())
+        RunningCluster.of(cluster).machines().of(allocation.nodeName())
                 .run(
                         Polling.SOON,
                         "cannot start a process",

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.chaos.Chaos;
-import io.nonet.chaos.Drift;
+import io.nonet.chaos.internal.fault.Drift;
 import io.nonet.chaos.Fault;
-import io.nonet.chaos.FaultInjector;
+import io.nonet.chaos.internal.fault.FaultInjector;
 import io.nonet.chaos.FullClientDisk;
 import io.nonet.chaos.Injection;
 import io.nonet.chaos.ServiceFault;
@@ -14,7 +14,6 @@ import io.nonet.chaos.VacuousFaultException;
 import io.nonet.chaos.link.Effect;
 import io.nonet.chaos.link.internal.ServiceCatalog;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.junit.NonetTest;
 import io.nonet.scenarios.workload.JobFile;
@@ -81,7 +80,7 @@ record ServiceFaultsIT(Cluster cluster) {
 
     private Drift drift() {
         Chaos chaos = Chaos.on(cluster);
-        return FaultInjector.on(cluster).drifts(chaos.active()).get(0);
+        return new FaultInjector(cluster).drifts(chaos.active()).get(0);
     }
 
     @Test
@@ -187,7 +186,7 @@ record ServiceFaultsIT(Cluster cluster) {
     private List<String> onClients(String script) {
         return Parallel.map(
                 cluster.topology().nomadClients(),
-                client -> Machine.of(cluster, client)
+                client -> RunningCluster.of(cluster).machines().of(client)
                         .exec(Polling.SOON, List.of("sh", "-c", script))
                         .stdout());
     }

@@ -8,7 +8,6 @@ import static io.nonet.scenarios.trial.TestingShop.job;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.junit.NonetExtension;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Advice;
@@ -133,7 +132,7 @@ class TrialBackIT {
                 .against(ROLLING_UPDATE)
                 .check(moment -> {
                     if (moment.phase() == Phase.DURING) {
-                        Machine.all(cluster)
+                        RunningCluster.of(cluster).machines().all()
                                 .getFirst()
                                 .network()
                                 .get()

@@ -8,7 +8,6 @@ import static io.nonet.scenarios.trial.TestingShop.job;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Readiness;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.junit.NonetExtension;
@@ -120,7 +119,7 @@ class TrialScopeIT {
                 .check(moment -> cluster.topology()
                         .nomadClients()
                         .forEach(
-                                client -> Machine.of(cluster, client).services().start(Service.CONSUL)))
+                                client -> RunningCluster.of(cluster).machines().of(client).services().start(Service.CONSUL)))
                 .run(cluster);
 
         assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.INCONCLUSIVE);
@@ -130,7 +129,7 @@ class TrialScopeIT {
     @Test
     void aCleanUpThatFailsLeavesTheVerdictAsItIs(Cluster cluster) {
         JobFile file = job("web", 2).file();
-        Machine client = Machine.of(cluster, cluster.topology().nomadClients().get(0));
+        Machine client = RunningCluster.of(cluster).machines().of(cluster.topology().nomadClients().get(0));
         // The short timers cannot be removed while their file is a mount point.
         String timers = "/etc/nomad.d/short-timers.hcl";
         try {
@@ -149,7 +148,7 @@ class TrialScopeIT {
         } finally {
             client.exec(Polling.SOON, List.of("sh", "-c", "umount $0; rm -f $0", timers));
             client.services().restart(Service.NOMAD);
-            Readiness.of(cluster).recover(Polling.READY_AGAIN);
+            RunningCluster.of(cluster).readiness().check().recover(Polling.READY_AGAIN);
         }
     }
 

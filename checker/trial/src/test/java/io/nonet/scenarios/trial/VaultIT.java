@@ -16,8 +16,6 @@ import io.nonet.client.ApiException;
 import io.nonet.client.internal.Json;
 import io.nonet.client.vault.VaultClient;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Readiness;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.VaultReset;
 import io.nonet.cluster.internal.WorkloadIdentities;
 import io.nonet.jobs.internal.values.Texts;
@@ -171,14 +169,14 @@ class VaultIT {
         PlannedJob.plan(cluster, secretive(file.needs().vault()));
         assertThat(cluster.vault().client().read("old/secretive")).isPresent();
 
-        cluster.vault().reset();
+        RunningCluster.of(cluster).clusterVault().reset();
         assertThat(cluster.vault().client().mounts()).containsOnlyKeys("sys", "identity", "cubbyhole");
         assertThat(cluster.vault().client().policy("reader")).isEmpty();
     }
 
     @Test
     void comesBackFromFaultsWithItsData(Cluster cluster) {
-        String node = Machine.ofVault(cluster).node().name();
+        String node = RunningCluster.of(cluster).machines().ofVault().node().name();
         cluster.vault().client().write("cubbyhole/kept", Map.of("a", "b"));
         for (Fault fault :
                 List.of(NetworkFault.drop(Partition.isolate(cluster.topology(), node)), new MachineFault(node))) {
@@ -190,7 +188,7 @@ class VaultIT {
         }
         cluster.vault().client().write("sys/seal", Map.of());
 
-        assertThat(Readiness.of(cluster).problems()).anyMatch(problem -> problem.contains("sealed"));
+        assertThat(RunningCluster.of(cluster).readiness().check().problems()).anyMatch(problem -> problem.contains("sealed"));
         assertThat(Chaos.on(cluster).healAll().leftovers()).hasSize(1);
         assertThat(cluster.vault().client().read("cubbyhole/kept")).isPresent();
     }
@@ -207,7 +205,7 @@ class VaultIT {
             vault.write("sys/mounts/later", Map.of("type", "kv"));
             vault.putPolicy("later", "# Nothing.");
 
-            cluster.vault().reset();
+            RunningCluster.of(cluster).clusterVault().reset();
 
             assertThat(vault.mounts()).containsKey("built-in").doesNotContainKey("later");
             assertThat(vault.list("sys/policies/acl")).contains("built-in").doesNotContain("later");

@@ -2,7 +2,7 @@ package io.nonet.cli.internal.command;
 
 import io.nonet.cli.internal.command.CliCommand.ClusterCommand;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.ClusterLauncher;
+import io.nonet.cluster.internal.ClusterLauncher;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.CacheFolder;
 import io.nonet.cluster.internal.Lease;

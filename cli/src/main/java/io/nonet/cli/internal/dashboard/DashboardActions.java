@@ -7,7 +7,6 @@ import io.nonet.chaos.ActiveFault;
 import io.nonet.chaos.Chaos;
 import io.nonet.chaos.ServiceFault;
 import io.nonet.chaos.link.Effect;
-import io.nonet.chaos.link.TaskOrder;
 import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.cli.internal.command.OperatorCall;
@@ -138,8 +137,8 @@ final class DashboardActions implements AutoCloseable {
         Supplier<String> node =
                 () -> cluster.node(request.path("node").asText()).name();
         String service = request.path("service").asText();
-        String from = request.path("from").asText(TaskOrder.ANYONE);
-        String to = TaskOrder.SERVICE + service;
+        String from = request.path("from").asText(ServiceFault.ANYONE);
+        String to = ServiceFault.SERVICE + service;
         String id = request.path("id").asText();
         boolean sparesChecks = request.path("spareChecks").asBoolean();
         Calls calls = (effect, command) -> {

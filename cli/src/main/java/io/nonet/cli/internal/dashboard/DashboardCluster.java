@@ -1,5 +1,6 @@
 package io.nonet.cli.internal.dashboard;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 
@@ -9,7 +10,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.chaos.ActiveFault;
 import io.nonet.chaos.Chaos;
 import io.nonet.chaos.Fault;
-import io.nonet.chaos.FaultInjector;
 import io.nonet.chaos.ServiceFault;
 import io.nonet.chaos.link.internal.ServiceCatalog;
 import io.nonet.cli.internal.command.CliCommand.ClusterCommand;
@@ -19,7 +19,6 @@ import io.nonet.client.ClientException;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.MachineException;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.operator.internal.CheckedStatus;
 import io.nonet.operator.internal.StatusCheck;
 import io.nonet.reports.model.FaultReport;
@@ -141,13 +140,13 @@ final class DashboardCluster {
         if (fault instanceof ServiceFault calls) {
             return List.of(calls.to());
         }
-        if (FaultInjector.linksOf(fault).isEmpty()) {
+        if (fault.linkFault().isEmpty()) {
             // A node, or such as consul-0/consul.
             return fault.targets().stream()
                     .map(target -> target.replaceFirst("/.*", ""))
                     .toList();
         }
-        Map<String, Long> links = FaultInjector.linksOf(fault).stream()
+        Map<String, Long> links = fault.linkFault().stream()
                 .flatMap(own -> own.partition().ways().stream())
                 .flatMap(way -> Stream.of(way.from(), way.to()))
                 .collect(groupingBy(node -> node, counting()));
@@ -203,7 +202,7 @@ final class DashboardCluster {
         for (NodeSpec server : servers) {
             try {
                 List<Allocation> all = cluster.nomad(server)
-                        .withCallTimeout(Machine.of(cluster, server).hostSpeed().stretch(CALL_TIMEOUT))
+                        .withCallTimeout(RunningCluster.of(cluster).machines().of(server).hostSpeed().stretch(CALL_TIMEOUT))
                         .inNamespace("*")
                         .allocations()
                         .list();

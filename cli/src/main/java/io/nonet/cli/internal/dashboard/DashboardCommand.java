@@ -1,5 +1,6 @@
 package io.nonet.cli.internal.dashboard;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.chaos.Chaos;
 import io.nonet.cli.internal.command.CliCommand.ClusterCommand;
 import io.nonet.cli.internal.command.CliContext;
@@ -9,7 +10,6 @@ import io.nonet.cli.internal.command.Terminal;
 import io.nonet.cli.internal.dashboard.DashboardPoller.DashboardState;
 import io.nonet.cli.internal.fault.NoRepair;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.pipeline.internal.host.InterruptHandler;
 import io.nonet.pipeline.internal.host.StepPrinter;
 import io.nonet.reports.internal.html.Page;
@@ -81,7 +81,7 @@ public final class DashboardCommand extends ClusterCommand {
             terminal.say("Press Ctrl-C to close the dashboard; the cluster keeps running.");
             if (open
                     && !Terminal.browse(
-                            server.entrance(ClusterDirectory.of(shown)).toString())) {
+                            server.entrance(RunningCluster.of(shown).directory()).toString())) {
                 terminal.say("Cannot start a browser here. Open the address yourself.");
             }
             // The poller never stops by itself, so this waits until the process ends.

@@ -1,5 +1,6 @@
 package io.nonet.cli.internal.dashboard;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Lease;
@@ -62,9 +63,9 @@ final class ShownCluster {
     /** Notices whether the cluster is gone, and connects again if it has other machines. */
     void refresh() {
         List<NodeSpec> wasOff = off;
-        off = Machine.allOff(cluster).stream().map(Machine::node).toList();
+        off = RunningCluster.of(cluster).machines().allOff().stream().map(Machine::node).toList();
         Instant now = context.clock().instant();
-        if (off.equals(wasOff) && off.size() < Machine.all(cluster).size() && now.isBefore(askedAt.plus(INTERVAL))) {
+        if (off.equals(wasOff) && off.size() < RunningCluster.of(cluster).machines().all().size() && now.isBefore(askedAt.plus(INTERVAL))) {
             return;
         }
         askedAt = now;
@@ -85,7 +86,7 @@ final class ShownCluster {
         return !current.current()
                         .map(Topology::nodes)
                         .equals(Optional.of(cluster.topology().nodes()))
-                || current.machines().size() != Machine.all(cluster).size()
+                || current.machines().size() != RunningCluster.of(cluster).machines().all().size()
                 || current.machines().stream().anyMatch(machine -> off.contains(machine.node()) && machine.isUp());
     }
 }

@@ -1,5 +1,6 @@
 package io.nonet.cli.internal.fault;
 
+import io.nonet.chaos.internal.fault.InjectionGroup;
 import io.nonet.chaos.Injection;
 import io.nonet.chaos.Injections;
 import io.nonet.cluster.Cluster;
@@ -69,7 +70,7 @@ public abstract class FaultCommand extends OperatorCommand {
     /** Otherwise faults that were meant to end would stay, and the user might not know. */
     static void healAtInterrupt(List<Injection> injected, Cluster cluster, Consumer<String> say) {
         Injections active =
-                new Injections(injected.stream().filter(Injection::isActive).toList());
+                InjectionGroup.of(injected.stream().filter(Injection::isActive).toList());
         active.each().forEach(injection -> say.accept("nonet: interrupted; healing " + injection.id() + " ..."));
         try {
             Operator.on(cluster)

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.chaos.ActiveFault;
-import io.nonet.chaos.Drift;
-import io.nonet.chaos.FaultInjector;
+import io.nonet.chaos.internal.fault.Drift;
+import io.nonet.chaos.internal.fault.FaultInjector;
 import io.nonet.cli.internal.command.CliCommand.ClusterCommand;
 import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.cli.internal.command.HumanText;
@@ -43,7 +43,7 @@ public final class FaultsCommand extends ClusterCommand {
     @Override
     public Integer call() {
         Cluster cluster = context.attach(name());
-        FaultInjector injector = FaultInjector.on(cluster);
+        FaultInjector injector = new FaultInjector(cluster);
         if (reapply) {
             Operator.on(cluster).reapplyFaults();
         }
@@ -92,7 +92,7 @@ public final class FaultsCommand extends ClusterCommand {
         for (ActiveFault fault : faults) {
             ObjectNode object = json(fault);
             array.add(object);
-            if (FaultInjector.linksOf(fault.fault()).isPresent()) {
+            if (fault.fault().linkFault().isPresent()) {
                 adrift.forEach(object.putArray("adrift")::add);
             }
             drifts.stream().filter(drift -> drift.fault().equals(fault)).forEach(drift -> put(object, drift));

@@ -1,8 +1,8 @@
 package io.nonet.cli.internal.fault;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.Operations;
 import io.nonet.operator.Operator;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -56,7 +56,7 @@ public final class HealCommand extends OperatorCommand {
     @Override
     protected int finished(Cluster cluster) {
         boolean isLeft =
-                ids.isEmpty() && Operations.of(cluster).unfinished().stream().anyMatch(one -> !one.isRunning());
+                ids.isEmpty() && RunningCluster.of(cluster).operations().unfinished().stream().anyMatch(one -> !one.isRunning());
         return isLeft ? ExitCode.FAILED : ExitCode.OK;
     }
 }

@@ -1,5 +1,6 @@
 package io.nonet.cli.internal.fault;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.chaos.Injections;
 import io.nonet.cli.internal.command.CliCommand.ClusterCommand;
 import io.nonet.cli.internal.command.ExitCode;
@@ -99,7 +100,7 @@ public abstract class OperatorCommand extends ClusterCommand implements Operator
     private Map<String, URI> addresses(Cluster cluster) {
         Map<String, URI> addresses = new LinkedHashMap<>();
         if (tellsNewPorts()) {
-            Machine.all(cluster).stream()
+            RunningCluster.of(cluster).machines().all().stream()
                     .filter(Machine::hasLastingPorts)
                     .forEach(machine ->
                             addresses.put(machine.node().name(), machine.nomad().orElseGet(machine::consul)));

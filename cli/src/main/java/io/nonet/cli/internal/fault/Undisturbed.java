@@ -1,10 +1,9 @@
 package io.nonet.cli.internal.fault;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.cli.internal.command.CliCommand.ClusterCommand;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.cluster.internal.ClusterDirectory;
-import io.nonet.cluster.internal.Operations;
 import java.util.List;
 
 /** Checks that a cluster has no faults and no unfinished operations before a test: they would be blamed on what is tested. */
@@ -13,13 +12,13 @@ public final class Undisturbed {
 
     /** Throws an {@link EnvironmentUnusableException} if it has some. */
     public static void require(Cluster cluster) {
-        List<String> active = ClusterDirectory.of(cluster).activeFaults();
+        List<String> active = RunningCluster.of(cluster).directory().activeFaults();
         if (!active.isEmpty()) {
             throw new EnvironmentUnusableException(
                     "Cluster " + cluster.name() + " already has active faults: " + String.join(", ", active) + ".",
                     "Heal them: ./nonet heal" + ClusterCommand.nameOption(cluster.name()) + ".");
         }
-        Operations.of(cluster).unfinished().stream().findFirst().ifPresent(operation -> {
+        RunningCluster.of(cluster).operations().unfinished().stream().findFirst().ifPresent(operation -> {
             throw new EnvironmentUnusableException(
                     "An operation on cluster " + cluster.name() + " is unfinished: " + operation + ".",
                     "Finish it first: ./" + operation.commandLine(cluster.name()) + ".");

@@ -3,7 +3,7 @@ package io.nonet.cli.internal.launch;
 import io.nonet.cli.internal.command.CliCommand.CommandOptions;
 import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cli.internal.command.HumanText;
-import io.nonet.cluster.ClusterLauncher;
+import io.nonet.cluster.internal.ClusterLauncher;
 import io.nonet.cluster.Keep;
 import io.nonet.digitalocean.internal.Binaries;
 import io.nonet.digitalocean.internal.Quote;

@@ -7,7 +7,7 @@ import io.nonet.cli.internal.command.SecretMask;
 import io.nonet.cli.internal.command.Terminal;
 import io.nonet.cli.internal.use.ClusterStatus;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.ClusterLauncher;
+import io.nonet.cluster.internal.ClusterLauncher;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Keep;
 import io.nonet.cluster.internal.ClusterDirectory;

@@ -7,7 +7,7 @@ import io.nonet.cli.internal.fault.NoRepair;
 import io.nonet.cli.internal.fault.OperatorCommand;
 import io.nonet.cli.internal.use.ClusterStatus;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.ClusterLauncher;
+import io.nonet.cluster.internal.ClusterLauncher;
 import io.nonet.cluster.internal.Lease;
 import io.nonet.cluster.internal.ProvisionedCluster;
 import io.nonet.operator.Operator;

@@ -1,5 +1,6 @@
 package io.nonet.cli.internal.operate;
 
+import io.nonet.cluster.internal.ClusterSnapshots;
 import io.nonet.cli.internal.command.CliCommand;
 import io.nonet.cluster.Snapshots;
 import io.nonet.operator.Operator;
@@ -46,7 +47,7 @@ public final class SnapshotCommand extends CliCommand {
             if (Files.exists(folder) && !Files.isDirectory(folder)) {
                 throw wrong("FOLDER: " + folder + " is a file");
             }
-            if (!force && Stream.of(Agent.values()).anyMatch(agent -> Files.exists(Snapshots.file(folder, agent)))) {
+            if (!force && Stream.of(Agent.values()).anyMatch(agent -> Files.exists(ClusterSnapshots.file(folder, agent)))) {
                 throw wrong(folder + " has snapshots already; choose another folder, or replace them with --force");
             }
         }

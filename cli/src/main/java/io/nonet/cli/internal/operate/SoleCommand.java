@@ -1,11 +1,10 @@
 package io.nonet.cli.internal.operate;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.cli.internal.fault.NoRepair;
 import io.nonet.cli.internal.fault.OperatorCommand;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.NotReadyException;
-import io.nonet.cluster.internal.ClusterDirectory;
-import io.nonet.cluster.internal.Operations;
 import io.nonet.cluster.internal.SoleUse;
 import io.nonet.operator.Operator;
 import io.nonet.pipeline.internal.host.InterruptHandler;
@@ -28,7 +27,7 @@ abstract class SoleCommand extends OperatorCommand {
 
     @Override
     protected final void run(Cluster cluster, Operator operator) {
-        SoleUse use = SoleUse.begin(ClusterDirectory.of(cluster));
+        SoleUse use = SoleUse.begin(RunningCluster.of(cluster).directory());
         try (use) {
             call(operator);
         } catch (NotReadyException e) {
@@ -50,7 +49,7 @@ abstract class SoleCommand extends OperatorCommand {
     protected void interrupted(InterruptHandler handler, Cluster cluster) {
         terminal.say("nonet: interrupted; if a machine is being changed, that is finished first");
         handler.awaitStep();
-        Operations.of(cluster)
+        RunningCluster.of(cluster).operations()
                 .unfinished()
                 .forEach(operation -> terminal.say("  To do the rest: ./" + operation.commandLine(name())));
     }

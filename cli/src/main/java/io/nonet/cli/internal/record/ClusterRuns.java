@@ -1,7 +1,7 @@
 package io.nonet.cli.internal.record;
 
 import io.nonet.cli.internal.command.CliContext;
-import io.nonet.cluster.ClusterLauncher;
+import io.nonet.cluster.internal.ClusterLauncher;
 import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.LaunchedTopology;
 import io.nonet.cluster.internal.Lease;

@@ -1,11 +1,11 @@
 package io.nonet.cli.internal.record;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.cli.internal.command.CliCommand;
 import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cli.internal.command.SecretMask;
 import io.nonet.cli.internal.export.Calls;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.ProvisionedCluster;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Observation.CommandEnded;
@@ -116,7 +116,7 @@ public final class CommandRecorder {
         KeptRun kept = output.run();
         String stem = output.path().toString().replaceFirst("\\.json$", "-");
         try {
-            StoredValues.lend(ClusterDirectory.of(cluster), stored -> {
+            StoredValues.lend(RunningCluster.of(cluster).directory(), stored -> {
                 RecordedJobs jobs = new RecordedJobs(cluster, files, outcomes, allowsPrivileged, stored);
                 int number = 0;
                 for (Map.Entry<String, String> text : jobs.texts.entrySet()) {
@@ -175,11 +175,11 @@ public final class CommandRecorder {
             Path path = run.commandsFolder().resolve(id + ".json");
             RunFile file = RunFile.create(path);
             output = new Output(run, path, file, room);
-            timeline.keepSecret(ClusterDirectory.of(cluster).secrets());
+            timeline.keepSecret(RunningCluster.of(cluster).directory().secrets());
             timeline.addListener(file);
             timeline.record(RunFileReader.read(run.runFile()).started());
             TypedIds ids = TypedIds.in(words, cluster);
-            StoredValues.lend(ClusterDirectory.of(cluster), stored -> {
+            StoredValues.lend(RunningCluster.of(cluster).directory(), stored -> {
                 List<String> masked = SecretMask.words(ids.words(), stored);
                 timeline.record(new CommandStarted(masked));
                 if (!TRACED.contains(words.get(0))) {

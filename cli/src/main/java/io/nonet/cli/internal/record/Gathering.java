@@ -1,10 +1,9 @@
 package io.nonet.cli.internal.record;
 
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.ClusterParts;
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
-import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Observation.NodeState;
@@ -43,12 +42,12 @@ record Gathering(KeptRun run, Cluster cluster) {
 
     void save() throws IOException {
         long start = cluster.timeline().nanos();
-        Redaction redaction = Redaction.of(ClusterDirectory.of(cluster).secrets());
+        Redaction redaction = Redaction.of(RunningCluster.of(cluster).directory().secrets());
         Set<String> unread = new ConcurrentSkipListSet<>();
         Set<String> shortened = new ConcurrentSkipListSet<>();
         NomadPast nomad = new NomadPast(cluster);
         List<Runnable> tasks = new ArrayList<>(List.of(nomad::read));
-        for (Machine machine : Machine.all(cluster)) {
+        for (Machine machine : RunningCluster.of(cluster).machines().all()) {
             for (Service service : Service.of(cluster.topology(), machine.node())) {
                 // Toxiproxy logs each connection.
                 if (service != Service.LINK) {
@@ -67,7 +66,7 @@ record Gathering(KeptRun run, Cluster cluster) {
         Set<String> off = new ConcurrentSkipListSet<>();
         for (NodeSpec node : cluster.topology().nodes()) {
             tasks.add(() -> {
-                Optional<Machine> machine = Machine.find(cluster, node);
+                Optional<Machine> machine = RunningCluster.of(cluster).machines().find(node);
                 if (machine.isEmpty()
                         || (!machine.get().isUp() && machine.get().silence().isEmpty())) {
                     off.add(node.name());
@@ -127,7 +126,7 @@ record Gathering(KeptRun run, Cluster cluster) {
         if (machine.isUp()) {
             return machine.run(LIMIT, "cannot read its log", List.of("sh", "-c", script));
         }
-        if (!ClusterParts.of(cluster).provisioner().place().name().equals("docker")) {
+        if (!RunningCluster.of(cluster).provisioner().place().name().equals("docker")) {
             throw new MachineException(machine.node().name(), "only a container's logs can be read while it is off");
         }
         return machine.log(service, Integer.MAX_VALUE);

@@ -1,10 +1,10 @@
 package io.nonet.cli.internal.record;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.nonet.cli.internal.command.SecretMask;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.observe.Observation.CommandOutput;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Redaction;
@@ -64,9 +64,9 @@ public final class OutputTail {
     /** Puts the last lines on the cluster's timeline, masked like the command. Call it once both streams have ended. */
     public void record(Cluster cluster, String node, List<String> command, int exitCode) {
         try {
-            Redaction redaction = Redaction.of(ClusterDirectory.of(cluster).secrets());
+            Redaction redaction = Redaction.of(RunningCluster.of(cluster).directory().secrets());
             StoredValues.lend(
-                    ClusterDirectory.of(cluster),
+                    RunningCluster.of(cluster).directory(),
                     stored -> cluster.timeline().record(masked(node, command, exitCode, stored, redaction)));
         } catch (IOException e) {
             cluster.timeline().record(Step.warning("the output on " + node + " cannot be masked, so it is left out"));

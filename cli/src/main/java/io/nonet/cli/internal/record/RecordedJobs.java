@@ -1,12 +1,12 @@
 package io.nonet.cli.internal.record;
 
+import io.nonet.cluster.internal.RunningCluster;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.cli.internal.command.SecretMask;
 import io.nonet.cli.internal.export.JobSteps;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.jobs.internal.KeptData;
 import io.nonet.jobs.internal.outline.OwnBuilds;
 import io.nonet.observe.Observation.CommandCalled;
@@ -66,7 +66,7 @@ final class RecordedJobs {
         if (allowsPrivileged) {
             options.add("--allow-privileged");
         }
-        KeptData memory = KeptData.of(ClusterDirectory.of(cluster));
+        KeptData memory = KeptData.of(RunningCluster.of(cluster).directory());
         List<Object> needs = List.of(options, texts);
         boolean areAsBefore = memory.wasGiven(NEEDS, needs);
         memory.remember(NEEDS, needs);

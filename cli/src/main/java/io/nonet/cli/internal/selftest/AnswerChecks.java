@@ -1,5 +1,6 @@
 package io.nonet.cli.internal.selftest;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.client.consul.BlockingQuery;
 import io.nonet.client.consul.Consistency;
 import io.nonet.client.consul.ConsulClient;
@@ -13,7 +14,7 @@ import io.nonet.client.nomad.EventStream;
 import io.nonet.client.nomad.JobHistory;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.NomadClient;
-import io.nonet.cluster.AgentSystem;
+import io.nonet.cluster.internal.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.junit.Story;
 import io.nonet.scenarios.workload.Polling;
@@ -46,7 +47,7 @@ final class AnswerChecks {
 
     static String consul(Cluster cluster) {
         AnswerChecks answers = new AnswerChecks(cluster);
-        answers.servers(AgentSystem.consul(cluster));
+        answers.servers(RunningCluster.of(cluster).systems().consul());
         answers.catalog(cluster.consul());
         answers.keysAndSessions(cluster.consul());
         return answers.summary();
@@ -54,7 +55,7 @@ final class AnswerChecks {
 
     static String nomad(Cluster cluster) {
         AnswerChecks answers = new AnswerChecks(cluster);
-        answers.servers(AgentSystem.nomad(cluster));
+        answers.servers(RunningCluster.of(cluster).systems().nomad());
         answers.nodesAndVariables(cluster.nomad());
         answers.jobs(cluster.nomad());
         return answers.summary();

@@ -1,5 +1,7 @@
 package io.nonet.cli.internal.selftest;
 
+import io.nonet.chaos.internal.schedule.FaultKind;
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.chaos.Chaos;
 import io.nonet.chaos.CpuStarvationFault;
 import io.nonet.chaos.Fault;
@@ -9,11 +11,11 @@ import io.nonet.chaos.NetworkFault;
 import io.nonet.chaos.OpenFilesFault;
 import io.nonet.chaos.ProcessFault;
 import io.nonet.chaos.ProcessFault.Action;
-import io.nonet.chaos.SeededRandom;
+import io.nonet.chaos.internal.schedule.SeededRandom;
 import io.nonet.chaos.link.Effect;
 import io.nonet.chaos.link.Partition;
 import io.nonet.chaos.link.Scope;
-import io.nonet.cluster.AgentSystem;
+import io.nonet.cluster.internal.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Service;
 import io.nonet.scenarios.internal.RaftLog;
@@ -33,7 +35,7 @@ import java.util.Optional;
 /** The part of {@code nonet selftest} that injects, verifies and heals each kind of fault, and watches elections. */
 record FaultChecks(Checks checks, Cluster cluster) {
     void faults() {
-        for (Fault.Kind kind : Fault.Kind.supported()) {
+        for (FaultKind kind : FaultKind.all()) {
             checks.attempt("fault/" + kind.label(), () -> with(fault(kind), () -> {}));
         }
         checks.attempt("fault/udp-latency", () -> with(latency(Scope.Protocols.UDP), () -> {}));
@@ -44,7 +46,7 @@ record FaultChecks(Checks checks, Cluster cluster) {
     }
 
     /** A fault of a client where there is one, since a server takes longer to get its vote back. */
-    private Fault fault(Fault.Kind kind) {
+    private Fault fault(FaultKind kind) {
 
         return switch (kind) {
             case PARTITION -> NetworkFault.drop(links());
@@ -70,7 +72,7 @@ record FaultChecks(Checks checks, Cluster cluster) {
     }
 
     void elections() {
-        for (AgentSystem system : AgentSystem.all(cluster)) {
+        for (AgentSystem system : RunningCluster.of(cluster).systems().all()) {
             Agent agent = system.agent();
             checks.attempt("election/" + agent.label(), () -> election(system));
             // The newest: in an upgrade the others may not have it yet.

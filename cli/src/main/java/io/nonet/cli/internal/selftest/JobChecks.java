@@ -1,10 +1,10 @@
 package io.nonet.cli.internal.selftest;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
 import io.nonet.scenarios.trial.Disturbance;
@@ -168,7 +168,7 @@ record JobChecks(Checks checks, Cluster cluster) {
                     Polling.SOON,
                     () -> cluster.topology().nomadClients().stream()
                             .flatMap(client ->
-                                    MachineProcess.matching(Machine.of(cluster, client), "^sleep 3600").stream())
+                                    MachineProcess.matching(RunningCluster.of(cluster).machines().of(client), "^sleep 3600").stream())
                             .toList(),
                     List::isEmpty);
             return "it removes a job with several groups, and all else that was added";

@@ -1,10 +1,10 @@
 package io.nonet.cli.internal.selftest;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.chaos.Chaos;
 import io.nonet.cli.internal.command.CliContext;
-import io.nonet.cluster.AgentSystem;
+import io.nonet.cluster.internal.AgentSystem;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Readiness;
 import io.nonet.junit.ClusterRun;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.topology.NodeSpec;
@@ -40,7 +40,7 @@ public final class Selftest {
     private static void run(Checks checks, HostChecks host, Cluster cluster, ClusterRun run) {
         checks.repairWith(() -> {
             Chaos.on(cluster).healAll();
-            Readiness.of(cluster).recover(Polling.READY_AGAIN);
+            RunningCluster.of(cluster).readiness().check().recover(Polling.READY_AGAIN);
         });
         checks.attempt("cluster/versions", () -> versions(cluster));
         host.run(cluster);
@@ -60,7 +60,7 @@ public final class Selftest {
     }
 
     private static String versions(Cluster cluster) {
-        for (AgentSystem system : AgentSystem.all(cluster)) {
+        for (AgentSystem system : RunningCluster.of(cluster).systems().all()) {
             for (NodeSpec node : system.agents()) {
                 String chosen = cluster.topology().versions(node).of(system.agent());
                 Checks.require(

@@ -1,6 +1,7 @@
 package io.nonet.cli.internal.test;
 
-import io.nonet.chaos.Fault;
+import io.nonet.chaos.internal.schedule.FaultKind;
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.chaos.internal.ShippedJobs;
 import io.nonet.chaos.internal.schedule.Overlaps;
 import io.nonet.chaos.internal.schedule.Schedule;
@@ -17,13 +18,10 @@ import io.nonet.cli.internal.fault.Undisturbed;
 import io.nonet.cli.internal.launch.Launch;
 import io.nonet.cli.internal.launch.TopologyOptions;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.ClusterLauncher;
+import io.nonet.cluster.internal.ClusterLauncher;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Keep;
-import io.nonet.cluster.Readiness;
-import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Evidence;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.RemovalWatch;
 import io.nonet.cluster.internal.RunRecord;
 import io.nonet.cluster.internal.SoleUse;
@@ -269,7 +267,7 @@ public final class TortureCommand extends ClusterCommand {
     static final class KindLabels implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
-            return Fault.Kind.supported().stream().map(Fault.Kind::label).iterator();
+            return FaultKind.all().stream().map(FaultKind::label).iterator();
         }
     }
 
@@ -300,17 +298,17 @@ public final class TortureCommand extends ClusterCommand {
      */
     private int torture(String name, Schedule schedule) {
         Cluster cluster = context.attach(name);
-        if (Machine.allOff(cluster).size() == Machine.all(cluster).size()) {
+        if (RunningCluster.of(cluster).machines().allOff().size() == RunningCluster.of(cluster).machines().all().size()) {
             terminal.say("nonet: all nodes of cluster " + name + " are down. Start them with ./nonet start"
                     + nameOption(name) + ".");
             return ExitCode.FAILED;
         }
         RemovalWatch watch = context.watch(name);
-        SoleUse use = SoleUse.begin(ClusterDirectory.of(cluster));
+        SoleUse use = SoleUse.begin(RunningCluster.of(cluster).directory());
         try {
             Undisturbed.require(cluster);
             // Earlier problems would be blamed on the schedule.
-            watch.during(() -> Readiness.of(cluster).await(READY_BEFORE));
+            watch.during(() -> RunningCluster.of(cluster).readiness().check().await(READY_BEFORE));
             String command = repeatCommand(cluster, scheduleOptions());
             RunRecord record = RunRecord.start(
                     context.workingDirectory().resolve("runs"),

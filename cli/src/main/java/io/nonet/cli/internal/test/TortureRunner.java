@@ -1,5 +1,6 @@
 package io.nonet.cli.internal.test;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.chaos.internal.history.HistoryException;
 import io.nonet.chaos.internal.judge.Budget;
 import io.nonet.chaos.internal.judge.Judgement;
@@ -21,7 +22,6 @@ import io.nonet.cli.internal.test.TortureOutcome.Failure;
 import io.nonet.cli.internal.test.TortureOutcome.WorkloadResult;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.NotReadyException;
-import io.nonet.cluster.Readiness;
 import io.nonet.cluster.internal.RunRecord;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.observe.Observation.Check;
@@ -221,7 +221,7 @@ final class TortureRunner implements AutoCloseable {
         String after = " after " + Words.seconds(result.recovery().toNanos());
         timeline.record(Check.of(
                 "the cluster is ready again within "
-                        + Readiness.of(cluster).withSlack(Limits.RECOVERY).toSeconds() + " s",
+                        + RunningCluster.of(cluster).systems().withSlack(Limits.RECOVERY).toSeconds() + " s",
                 result.unready().isEmpty(),
                 "no problems",
                 (result.unready().isEmpty() ? "no problems" : String.join("; ", result.unready())) + after));
@@ -300,7 +300,7 @@ final class TortureRunner implements AutoCloseable {
             return false;
         }
         try {
-            Readiness.of(cluster).recover(Limits.RECOVERY);
+            RunningCluster.of(cluster).readiness().check().recover(Limits.RECOVERY);
         } catch (NotReadyException e) {
             terminal.say("nonet: cannot continue shrinking: " + e.getMessage());
             givenUp = true;

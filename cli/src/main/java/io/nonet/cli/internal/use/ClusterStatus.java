@@ -1,5 +1,6 @@
 package io.nonet.cli.internal.use;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static io.nonet.cli.internal.command.CliCommand.ClusterCommand.nameOption;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -9,7 +10,7 @@ import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cli.internal.command.HumanText;
 import io.nonet.cli.internal.command.Table;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.ClusterLauncher;
+import io.nonet.cluster.internal.ClusterLauncher;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.ProvisionedCluster;
@@ -52,7 +53,7 @@ public record ClusterStatus(CheckedStatus status, boolean throughTunnels) {
     }
 
     private static boolean isTunneled(Cluster cluster) {
-        return !Machine.all(cluster).stream().allMatch(Machine::hasLastingPorts);
+        return !RunningCluster.of(cluster).machines().all().stream().allMatch(Machine::hasLastingPorts);
     }
 
     public Topology topology() {

@@ -1,12 +1,12 @@
 package io.nonet.cli.internal.use;
 
+import io.nonet.cluster.internal.RunningCluster;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.cli.internal.command.CliCommand.ClusterCommand;
 import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.cli.internal.command.HumanText;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.ShellWord;
 import io.nonet.operator.internal.NodeWords;
 import java.io.File;
@@ -87,7 +87,7 @@ public final class EnvCommand extends ClusterCommand {
     private Change connect() {
         Cluster cluster = context.open(name());
         // Fails if the certificates are missing, with a clearer message than that of consul or nomad.
-        ClusterDirectory.of(cluster).read();
+        RunningCluster.of(cluster).directory().read();
         TargetAgents agents = TargetAgents.of(cluster, node, warning -> warn(List.of(warning)));
         Map<String, String> variables =
                 agents.lastingAddresses(context, cluster).variables(cluster);

@@ -1,11 +1,11 @@
 package io.nonet.cli.internal.use;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.cli.internal.command.CliCommand.ClusterCommand;
 import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.ClusterLauncher;
+import io.nonet.cluster.internal.ClusterLauncher;
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Project;
 import io.nonet.cluster.internal.ProvisionedCluster;
 import io.nonet.observe.Timeline;
@@ -53,7 +53,7 @@ final class FollowedCluster {
                 .find(name)
                 .map(any -> new Project(context.workingDirectory()).own(any).orElse(any))
                 // Another project may have taken the name since.
-                .filter(any -> launcher.directory(any).equals(ClusterDirectory.of(cluster)));
+                .filter(any -> launcher.directory(any).equals(RunningCluster.of(cluster).directory()));
         lookedAt = nanos();
         if (found.isEmpty() || found.get().machines().isEmpty()) {
             throw new EnvironmentUnusableException(

@@ -1,5 +1,6 @@
 package io.nonet.cli.internal.use;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -10,8 +11,6 @@ import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.cluster.internal.ClusterDirectory;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Owner;
 import io.nonet.cluster.internal.ProvisionedCluster;
 import io.nonet.cluster.internal.Waiting;
@@ -75,9 +74,9 @@ public final class HoldTunnelsCommand extends ClusterCommand {
     public Integer call() throws InterruptedException {
         Cluster cluster = context.open(name());
         TargetAgents agents = new TargetAgents(
-                Optional.ofNullable(consul).map(node -> Machine.of(cluster, node)),
-                Optional.ofNullable(nomad).map(node -> Machine.of(cluster, node)),
-                Optional.ofNullable(vault).map(node -> Machine.of(cluster, node)));
+                Optional.ofNullable(consul).map(node -> RunningCluster.of(cluster).machines().of(node)),
+                Optional.ofNullable(nomad).map(node -> RunningCluster.of(cluster).machines().of(node)),
+                Optional.ofNullable(vault).map(node -> RunningCluster.of(cluster).machines().of(node)));
         TunnelFile file = file(cluster, agents);
         agents.requireUp();
         TargetAgents.AgentAddresses written = agents.addresses();
@@ -126,7 +125,7 @@ public final class HoldTunnelsCommand extends ClusterCommand {
     private static TunnelFile file(Cluster cluster, TargetAgents agents) {
         String name =
                 agents.machines().stream().map(machine -> machine.node().name()).collect(Collectors.joining("+"));
-        return new TunnelFile(ClusterDirectory.of(cluster).tunnels().resolve(name + ".json"));
+        return new TunnelFile(RunningCluster.of(cluster).directory().tunnels().resolve(name + ".json"));
     }
 
     /**
@@ -139,7 +138,7 @@ public final class HoldTunnelsCommand extends ClusterCommand {
     static TargetAgents.AgentAddresses open(CliContext context, Cluster cluster, TargetAgents agents) {
         agents.requireUp();
         TunnelFile file = file(cluster, agents);
-        Path folder = ClusterDirectory.of(cluster).tunnels();
+        Path folder = RunningCluster.of(cluster).directory().tunnels();
         try {
             OwnerOnly.createFolders(folder);
             // If two commands need the same tunnels at the same time, the second uses those of the first.

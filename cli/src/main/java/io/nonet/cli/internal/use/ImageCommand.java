@@ -1,5 +1,6 @@
 package io.nonet.cli.internal.use;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.cli.internal.command.CliCommand;
 import io.nonet.cli.internal.command.CliCommand.ClusterCommand;
 import io.nonet.cli.internal.command.ExitCode;
@@ -51,7 +52,7 @@ public final class ImageCommand extends CliCommand {
                 throw wrong("no client of cluster " + name() + " has the driver docker");
             }
             List<Machine> up = all.stream()
-                    .flatMap(client -> Machine.find(cluster, client).stream())
+                    .flatMap(client -> RunningCluster.of(cluster).machines().find(client).stream())
                     .filter(Machine::isUp)
                     .toList();
             cluster.timeline().addListener(new StepPrinter(terminal::say, true));

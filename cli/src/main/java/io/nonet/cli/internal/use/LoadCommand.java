@@ -1,5 +1,6 @@
 package io.nonet.cli.internal.use;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.chaos.internal.workload.RepeatedWork;
 import io.nonet.cli.internal.command.CliCommand.ClusterCommand;
 import io.nonet.cli.internal.command.ExitCode;
@@ -7,10 +8,8 @@ import io.nonet.cli.internal.command.HumanText;
 import io.nonet.cli.internal.use.WriteLoad.Counts;
 import io.nonet.client.ApiException;
 import io.nonet.client.ClientException;
-import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.topology.Agent;
 import java.time.Duration;
 import java.util.List;
@@ -135,7 +134,7 @@ public final class LoadCommand extends ClusterCommand {
     }
 
     private void requireSize(FollowedCluster cluster, Agent agent, LoadedStore store) {
-        if (Machine.allOff(cluster.now()).size() == Machine.all(cluster.now()).size()) {
+        if (RunningCluster.of(cluster.now()).machines().allOff().size() == RunningCluster.of(cluster.now()).machines().all().size()) {
             throw new EnvironmentUnusableException(
                     "Cluster " + name() + " is stopped.", "Start it with ./nonet start" + nameOption(name()) + ".");
         }
@@ -148,7 +147,7 @@ public final class LoadCommand extends ClusterCommand {
             return;
         }
         // Fails if the cluster has none.
-        var _ = AgentSystem.consul(cluster.now());
+        var _ = RunningCluster.of(cluster.now()).systems().consul();
         store.consulsLimit().filter(limit -> size > limit).ifPresent(limit -> {
             throw wrong("--size: expected at most the " + limit + " bytes that Consul takes, found " + size
                     + ".\n  What to do: write limits { kv_max_value_size = " + size

@@ -1,5 +1,6 @@
 package io.nonet.cli.internal.use;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.cli.internal.command.CliCommand.ClusterCommand;
 import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cli.internal.command.ExitCode;
@@ -85,7 +86,7 @@ public final class NodeCommands {
             Map<String, ProcessBuilder> programs = new LinkedHashMap<>();
             for (NodeSpec target : nodes) {
                 // Fails if its machine is gone.
-                Machine machine = Machine.of(cluster, target);
+                Machine machine = RunningCluster.of(cluster).machines().of(target);
                 // A busy droplet seems to be down, but may still run the command.
                 if (context.isOnDigitalOcean(name()) || machine.isUp()) {
                     ProcessBuilder process = onNode(context, cluster.name(), target.name(), program, hasTerminal);
@@ -169,7 +170,7 @@ public final class NodeCommands {
             Cluster cluster = context.openEvenIfStopped(name());
             NodeWords given = NodeWords.of(words, cluster.topology());
             Map<String, Set<String>> wanted = new LinkedHashMap<>();
-            for (NamedNode node : NodeResolver.of(cluster).resolve(given.nodes())) {
+            for (NamedNode node : new NodeResolver(cluster, RunningCluster.of(cluster).systems()::of).resolve(given.nodes())) {
                 wanted.computeIfAbsent(node.name(), key -> new LinkedHashSet<>())
                         .addAll(services(cluster.topology(), node, given.service()));
             }
@@ -180,7 +181,7 @@ public final class NodeCommands {
                 for (String service : services) {
                     String prefix =
                             (wanted.size() == 1 ? "" : node + ": ") + (services.size() == 1 ? "" : service + ": ");
-                    log(Machine.of(cluster, node), service).lines().forEach(line -> terminal.printRaw(prefix + line));
+                    log(RunningCluster.of(cluster).machines().of(node), service).lines().forEach(line -> terminal.printRaw(prefix + line));
                 }
             });
             return ExitCode.OK;
@@ -209,7 +210,7 @@ public final class NodeCommands {
             });
             boolean isSeveral = wanted.size() > 1;
             return NodeProcesses.start(programs, isSeveral).await(terminal, isSeveral, (node, code, printed) -> {
-                if (code == KILLED || !Machine.of(cluster, node).isUp()) {
+                if (code == KILLED || !RunningCluster.of(cluster).machines().of(node).isUp()) {
                     terminal.say("nonet: " + node + ": its machine went down, so its logs end here");
                 }
             });

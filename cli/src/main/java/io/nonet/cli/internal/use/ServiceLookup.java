@@ -1,11 +1,12 @@
 package io.nonet.cli.internal.use;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.client.ClientException;
 import io.nonet.client.consul.Consistency;
 import io.nonet.client.consul.ConsulClient;
 import io.nonet.client.consul.ServiceInstance;
 import io.nonet.client.nomad.NomadClient;
-import io.nonet.cluster.AgentSystem;
+import io.nonet.cluster.internal.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
@@ -172,7 +173,7 @@ final class ServiceLookup {
      * is known only on its node, so the port that the node publishes for it takes its place.
      */
     private Optional<Target> onItsNode(Instance instance) {
-        List<Machine> machines = Machine.all(cluster.now());
+        List<Machine> machines = RunningCluster.of(cluster.now()).machines().all();
         if (machines.stream().anyMatch(machine -> machine.address().equals(instance.address()))) {
             return Optional.of(new Target(instance.node(), instance.address(), instance.port()))
                     .filter(target -> target.port() > 0);
@@ -205,7 +206,7 @@ final class ServiceLookup {
     /** @param needsLeader whether a server keeps the question waiting while it has no leader, so that more time would not help */
     private <T> Optional<T> ask(Agent agent, boolean needsLeader, BiFunction<NodeSpec, Duration, T> question) {
         Cluster now = cluster.now();
-        AgentSystem system = AgentSystem.of(now, agent);
+        AgentSystem system = RunningCluster.of(now).systems().of(agent);
         Set<NodeSpec> servers = new LinkedHashSet<>();
         Optional.ofNullable(answering.remove(agent))
                 .filter(system.servers()::contains)

@@ -1,5 +1,6 @@
 package io.nonet.cli.internal.use;
 
+import io.nonet.cluster.internal.OwnServices;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.cli.internal.command.CliCommand.ClusterCommand;
@@ -8,7 +9,6 @@ import io.nonet.cli.internal.command.HumanText;
 import io.nonet.cli.internal.command.Table;
 import io.nonet.cli.internal.use.ServiceLookup.Instances;
 import io.nonet.cli.internal.use.ServiceLookup.Service;
-import io.nonet.cluster.AgentSystem;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -37,7 +37,7 @@ public final class ServiceTable {
                 .topology()
                 .agents()
                 .forEach(agent -> lookup.listedIn(agent).orElse(List.of()).stream()
-                        .filter(service -> !AgentSystem.OWN_SERVICES.contains(service.name())
+                        .filter(service -> !OwnServices.NAMES.contains(service.name())
                                 && !service.name().matches("vault|.*-sidecar-proxy"))
                         .forEach(services::add));
         for (Service service : services.stream()

@@ -1,5 +1,6 @@
 package io.nonet.cli.internal.use;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.cli.internal.command.CliCommand.ClusterCommand;
 import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cluster.Cluster;
@@ -47,10 +48,10 @@ public record TargetAgents(Optional<Machine> consul, Optional<Machine> nomad, Op
          */
         Map<String, String> variables(Cluster cluster) {
             Map<String, String> values =
-                    variables(cluster.topology(), ClusterDirectory.of(cluster), cluster::operatorToken);
+                    variables(cluster.topology(), RunningCluster.of(cluster).directory(), cluster::operatorToken);
             vault.ifPresent(uri -> {
                 values.put("VAULT_ADDR", uri.toString());
-                values.put("VAULT_CACERT", ClusterDirectory.of(cluster).ca().toString());
+                values.put("VAULT_CACERT", RunningCluster.of(cluster).directory().ca().toString());
                 values.put("VAULT_TOKEN", cluster.vault().token());
             });
             return values;
@@ -102,7 +103,7 @@ public record TargetAgents(Optional<Machine> consul, Optional<Machine> nomad, Op
             if (named.isEmpty()) {
                 chosen.put(agent, server(cluster, check, warnings));
             } else if (named.get().runs(agent)) {
-                chosen.put(agent, Machine.of(cluster, named.get()));
+                chosen.put(agent, RunningCluster.of(cluster).machines().of(named.get()));
                 String why = check.whySilent(List.of(named.get()));
                 if (!why.isEmpty()) {
                     warnings.accept(agent.title() + " on " + named.get().name() + " does not answer" + why + ".");
@@ -114,19 +115,19 @@ public record TargetAgents(Optional<Machine> consul, Optional<Machine> nomad, Op
                 Optional.ofNullable(chosen.get(Agent.NOMAD)),
                 cluster.topology()
                         .vaultNode()
-                        .flatMap(server -> Machine.find(cluster, server))
+                        .flatMap(server -> RunningCluster.of(cluster).machines().find(server))
                         .filter(Machine::isUp));
     }
 
     private static Machine server(Cluster cluster, SystemCheck check, Consumer<String> warnings) {
         Optional<NodeSpec> best = check.bestServer();
         if (best.isPresent()) {
-            return Machine.of(cluster, best.get());
+            return RunningCluster.of(cluster).machines().of(best.get());
         }
         List<NodeSpec> servers = check.system().servers();
         String advice = "see ./nonet status" + ClusterCommand.nameOption(cluster.name());
         Machine first = servers.stream()
-                .flatMap(node -> Machine.find(cluster, node).stream())
+                .flatMap(node -> RunningCluster.of(cluster).machines().find(node).stream())
                 .filter(Machine::isUp)
                 .findFirst()
                 .orElseThrow(() -> new MachineException(

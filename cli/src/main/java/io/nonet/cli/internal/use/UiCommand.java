@@ -1,11 +1,11 @@
 package io.nonet.cli.internal.use;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.cli.internal.command.CliCommand.ClusterCommand;
 import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Access;
 import io.nonet.cluster.internal.BrowserCertificate;
-import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.ShellWord;
 import io.nonet.topology.Agent;
 import java.net.URI;
@@ -45,14 +45,14 @@ public final class UiCommand extends ClusterCommand {
         Map<Agent, URI> web = new EnumMap<>(Agent.class);
         agents.consul().ifPresent(api -> web.put(Agent.CONSUL, api.resolve(PATH)));
         agents.nomad().ifPresent(api -> web.put(Agent.NOMAD, api.resolve(PATH)));
-        Access access = ClusterDirectory.of(cluster).read();
+        Access access = RunningCluster.of(cluster).directory().read();
         BrowserCertificate certificate = password == null
                 ? BrowserCertificate.of(cluster.name(), access)
                 : BrowserCertificate.of(cluster.name(), access, String.valueOf(password));
-        Path file = ClusterDirectory.of(cluster).writePkcs12(certificate.file());
+        Path file = RunningCluster.of(cluster).directory().writePkcs12(certificate.file());
         String shown = password == null ? certificate.password() : "(the one you gave)";
         web.forEach((agent, address) -> terminal.print("%-13s%s".formatted(agent.title(), address)));
-        instructions(cluster.name(), file, ClusterDirectory.of(cluster).ca(), shown)
+        instructions(cluster.name(), file, RunningCluster.of(cluster).directory().ca(), shown)
                 .forEach(terminal::print);
         if (cluster.topology().acl()) {
             terminal.print("");
@@ -60,7 +60,7 @@ public final class UiCommand extends ClusterCommand {
             web.keySet()
                     .forEach(agent -> terminal.print("  %-11s%s"
                             .formatted(
-                                    agent.title(), ClusterDirectory.of(cluster).token(agent))));
+                                    agent.title(), RunningCluster.of(cluster).directory().token(agent))));
         }
         return ExitCode.OK;
     }

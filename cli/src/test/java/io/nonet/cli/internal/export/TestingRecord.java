@@ -2,7 +2,7 @@ package io.nonet.cli.internal.export;
 
 import io.nonet.chaos.Fault;
 import io.nonet.chaos.MachineFault;
-import io.nonet.chaos.internal.FaultJson;
+import io.nonet.chaos.internal.fault.FaultJson;
 import io.nonet.cli.internal.command.SecretMask;
 import io.nonet.observe.ClusterSystem;
 import io.nonet.observe.FaultStage;

@@ -8,7 +8,6 @@ import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cli.internal.export.Export;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.LaunchedTopology;
 import io.nonet.cluster.internal.Lease;
 import io.nonet.cluster.internal.Owner;
@@ -72,7 +71,7 @@ class CommandRecorderTest {
                 Owner.current(),
                 true,
                 Instant.MAX,
-                ClusterDirectory.of(cluster).path());
+                RunningCluster.of(cluster).directory().path());
         found = new ProvisionedCluster("nonet", Optional.empty(), Optional.of(lease), List.of(), true);
     }
 
@@ -151,13 +150,13 @@ class CommandRecorderTest {
                         "exec consul-0 -- consul kv put b [secret:VALUE_2]",
                         "exec consul-0 -- echo [secret:VALUE_1] consul",
                         "exec consul-0 -- grep -q [secret:VALUE_2]");
-        ClusterDirectory.of(cluster).delete();
-        assertThat(ClusterDirectory.of(cluster).path()).doesNotExist();
+        RunningCluster.of(cluster).directory().delete();
+        assertThat(RunningCluster.of(cluster).directory().path()).doesNotExist();
     }
 
     @Test
     void secretsStayOutOfWordsErrorsAndCopies() throws IOException {
-        Files.writeString(ClusterDirectory.of(cluster).path().resolve("consul-gossip.key"), "plainword");
+        Files.writeString(RunningCluster.of(cluster).directory().path().resolve("consul-gossip.key"), "plainword");
         Files.writeString(context.workingDirectory().resolve("a.hcl"), "password = \"hunter2\"\nother = \"plainword\"");
         Files.writeString(context.workingDirectory().resolve("a.snap"), "\0hunter2");
         CommandRecorder recorder = start("exec consul-0 -- x -token=hunter2 plainword", "a.hcl", "a.snap");

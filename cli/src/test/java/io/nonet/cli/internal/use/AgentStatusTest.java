@@ -8,9 +8,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.nonet.cli.TestingMachine;
-import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.testing.StandingCluster;
 import io.nonet.operator.Operator;
 import io.nonet.operator.internal.CheckedStatus.AgentStatus;
@@ -134,7 +132,7 @@ class AgentStatusTest {
             exchange.close();
         });
 
-        assertThatThrownBy(AgentSystem.consul(cluster())::leader)
+        assertThatThrownBy(RunningCluster.of(cluster()).systems().consul()::leader)
                 .hasMessageContaining("consul-0: error 500 (No known Consul servers)");
     }
 
@@ -167,7 +165,7 @@ class AgentStatusTest {
                 .doesNotContainValue("production")
                 .containsEntry(
                         "CONSUL_HTTP_ADDR",
-                        Machine.of(cluster, "consul-0").consul().toString())
+                        RunningCluster.of(cluster).machines().of("consul-0").consul().toString())
                 .containsEntry("NOMAD_ADDR", ClientVariables.NOWHERE)
                 .containsEntry("VAULT_ADDR", ClientVariables.NOWHERE)
                 .containsEntry("NOMAD_VAR_count", "3");

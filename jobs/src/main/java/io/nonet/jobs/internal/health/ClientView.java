@@ -1,9 +1,9 @@
 package io.nonet.jobs.internal.health;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.chaos.ActiveFault;
 import io.nonet.chaos.Chaos;
 import io.nonet.chaos.Fault;
-import io.nonet.chaos.FaultInjector;
 import io.nonet.chaos.TaskPartition;
 import io.nonet.chaos.internal.LiveTasks;
 import io.nonet.chaos.link.LinkFault;
@@ -58,7 +58,7 @@ public final class ClientView {
     }
 
     private Optional<Machine> machine(String node) {
-        return Machine.all(cluster).stream()
+        return RunningCluster.of(cluster).machines().all().stream()
                 .filter(machine -> machine.node().name().equals(node))
                 .findFirst();
     }
@@ -169,7 +169,7 @@ public final class ClientView {
         return !isOff(allocation)
                 && faults.stream()
                         .noneMatch(fault -> fault.footprint().breaks().contains(node + "/" + Service.NOMAD.label())
-                                || FaultInjector.linksOf(fault)
+                                || fault.linkFault()
                                         .filter(links -> cutsOff(links, node))
                                         .isPresent());
     }

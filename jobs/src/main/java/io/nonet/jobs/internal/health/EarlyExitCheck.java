@@ -8,11 +8,9 @@ import io.nonet.client.ClientException;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.TaskState;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.ClusterParts;
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.cluster.MachineException;
-import io.nonet.cluster.Readiness;
 import io.nonet.cluster.internal.LateChecks;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.jobs.internal.model.TaskBlock;
@@ -205,7 +203,7 @@ public final class EarlyExitCheck {
     private List<Allocation> withoutProcessFor(Duration time) {
         Map<String, Optional<LiveTasks>> looks = Parallel.byItem(
                 young.stream().map(Allocation::nodeName).distinct().toList(),
-                node -> Machine.all(cluster).stream()
+                node -> RunningCluster.of(cluster).machines().all().stream()
                         .filter(machine -> machine.node().name().equals(node))
                         .findFirst()
                         .flatMap(LiveTasks::on));
@@ -234,7 +232,7 @@ public final class EarlyExitCheck {
         healFaultsOfTest();
         return Waiting.await("Nomad's report of the tasks")
                 .pollInterval(MOMENT)
-                .atMost(Readiness.of(cluster).withSlack(AFTER_HEALING))
+                .atMost(RunningCluster.of(cluster).systems().withSlack(AFTER_HEALING))
                 .ignoreExceptionsInstanceOf(ClientException.class)
                 .until(
                         () -> version.history().allocations(),
@@ -263,7 +261,7 @@ public final class EarlyExitCheck {
     private boolean isReported(Allocation old, List<Allocation> now) {
         List<TaskBlock> tasks = lastingTasks(old);
         if (!tasks.stream().allMatch(task -> LiveTasks.DRIVERS.contains(task.driver()))) {
-            return Readiness.of(cluster).despiteDrains().problems().isEmpty();
+            return RunningCluster.of(cluster).readiness().check().despiteDrains().problems().isEmpty();
         }
         return now.stream()
                 .filter(allocation -> allocation.id().equals(old.id()))
@@ -315,7 +313,7 @@ public final class EarlyExitCheck {
         return List.of("1", "2", "15").contains(crash.exit().details().getOrDefault("signal", ""))
                 || Stream.concat(
                                 Stream.ofNullable(touchedAt.get(allocation.nodeName())),
-                                ClusterParts.of(cluster).exposureClosedAt().stream())
+                                RunningCluster.of(cluster).exposures().firstRefusal().stream())
                         .anyMatch(time -> time.isBefore(crash.time().plus(MOMENT)))
                 || commands.stream()
                         .anyMatch(some -> some.node().equals(allocation.nodeName())

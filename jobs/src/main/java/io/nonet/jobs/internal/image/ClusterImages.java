@@ -1,5 +1,6 @@
 package io.nonet.jobs.internal.image;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.ExecResult;
@@ -61,7 +62,7 @@ public final class ClusterImages {
         return of(
                 cluster,
                 cluster.topology().nomadClients(Driver.DOCKER).stream()
-                        .map(node -> Machine.of(cluster, node))
+                        .map(node -> RunningCluster.of(cluster).machines().of(node))
                         .toList());
     }
 

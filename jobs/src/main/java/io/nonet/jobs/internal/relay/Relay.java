@@ -1,5 +1,6 @@
 package io.nonet.jobs.internal.relay;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.stream.internal.LostException;
@@ -72,11 +73,11 @@ public final class Relay implements Dialer, AutoCloseable {
                 address -> subnet.filter(own ->
                                         own.contains(address) && !own.gateway().equals(address))
                                 .isPresent()
-                        || Machine.all(cluster).stream()
+                        || RunningCluster.of(cluster).machines().all().stream()
                                 .anyMatch(machine -> machine.address().equals(address)));
-        relay.goThrough(Machine.all(cluster).stream()
+        relay.goThrough(RunningCluster.of(cluster).machines().all().stream()
                 .findFirst()
-                .orElseGet(() -> Machine.of(cluster, cluster.topology().nodes().getFirst())));
+                .orElseGet(() -> RunningCluster.of(cluster).machines().of(cluster.topology().nodes().getFirst())));
         return relay;
     }
 
@@ -88,7 +89,7 @@ public final class Relay implements Dialer, AutoCloseable {
     /** Opens new connections through another node if they go through this one, which is about to lose power. */
     public void leave(Cluster cluster, NodeSpec node) {
         if (host.equals(Optional.of(node))) {
-            Machine.all(cluster).stream()
+            RunningCluster.of(cluster).machines().all().stream()
                     .filter(other -> !other.node().equals(node))
                     .findFirst()
                     .ifPresent(this::goThrough);
@@ -97,7 +98,7 @@ public final class Relay implements Dialer, AutoCloseable {
 
     /** Connects again, after its node was off. */
     public void restart(Cluster cluster) {
-        host.map(node -> Machine.of(cluster, node)).ifPresent(this::goThrough);
+        host.map(node -> RunningCluster.of(cluster).machines().of(node)).ifPresent(this::goThrough);
     }
 
     /** How many connections it has failed, for whichever client. */

@@ -1,5 +1,6 @@
 package io.nonet.jobs.internal.standin;
 
+import io.nonet.cluster.internal.RunningCluster;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.chaos.internal.ProgramImage;
@@ -111,7 +112,7 @@ public final class StandIns {
     public static void install(Cluster cluster) {
         String script = Resources.text(StandIns.class, "stand-in");
         Parallel.forEach(cluster.topology().nomadClients(), client -> {
-            Machine machine = Machine.of(cluster, client);
+            Machine machine = RunningCluster.of(cluster).machines().of(client);
             // The image is made anew whenever the script has another time.
             if (!machine.exec(Duration.ofSeconds(30), List.of("cat", PROGRAM))
                     .stdout()

@@ -1,8 +1,9 @@
 package io.nonet.scenarios.workload.internal;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.cluster.AgentSystem;
+import io.nonet.cluster.internal.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.AgentTimers;
 import io.nonet.junit.Story;
@@ -25,7 +26,7 @@ public final class Heartbeats {
     public Heartbeats(Cluster cluster, Story story) {
         this.cluster = cluster;
         this.story = story;
-        this.timers = AgentSystem.nomad(cluster).timers();
+        this.timers = RunningCluster.of(cluster).systems().nomad().timers();
         remember(awaitTerm());
     }
 
@@ -65,7 +66,7 @@ public final class Heartbeats {
 
     /** The current term; fails if the servers do not agree on a leader. */
     public long readTerm() {
-        AgentSystem nomad = AgentSystem.nomad(cluster);
+        AgentSystem nomad = RunningCluster.of(cluster).systems().nomad();
         return nomad.raft(nomad.leader()).term();
     }
 

@@ -1,5 +1,6 @@
 package io.nonet.scenarios.internal.bugs;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,7 +10,6 @@ import io.nonet.client.internal.Json;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.NodeShell;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import java.util.List;
@@ -36,7 +36,7 @@ record ConsulBugs(Cluster cluster, Story story) implements BugSteps {
                 "all servers have the entry",
                 await("the entry", SOON),
                 () -> assertThat(cluster.topology().consulServers())
-                        .allMatch(server -> Machine.of(cluster, server)
+                        .allMatch(server -> RunningCluster.of(cluster).machines().of(server)
                                 .exec(
                                         SOON,
                                         List.of(

@@ -1,5 +1,7 @@
 package io.nonet.scenarios.internal.bugs;
 
+import io.nonet.cluster.internal.CertificateRenewal;
+import io.nonet.cluster.internal.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.Injection;
@@ -7,12 +9,12 @@ import io.nonet.chaos.NetworkFault;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.JobStub;
-import io.nonet.cluster.AgentSystem;
+import io.nonet.cluster.internal.AgentSystem;
 import io.nonet.cluster.CertificateRotation;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.NodeShell;
-import io.nonet.cluster.Reconfiguration;
+import io.nonet.cluster.internal.Reconfiguration;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.junit.NonetTest;
@@ -97,7 +99,7 @@ record NomadBugs(Cluster cluster, Story story) implements BugSteps {
         RunningJob job = run(file("task-network").parse(cluster));
         Supplier<Boolean> hasPanicked = () -> clients().stream()
                 .anyMatch(client ->
-                        Machine.of(cluster, client).log(Service.NOMAD, 200).contains("newNetworkManager"));
+                        RunningCluster.of(cluster).machines().of(client).log(Service.NOMAD, 200).contains("newNetworkManager"));
         premise(
                 "the task runs, or its client has crashed",
                 await("either", SOON).pollInterval(Duration.ofMillis(500)),
@@ -117,8 +119,8 @@ record NomadBugs(Cluster cluster, Story story) implements BugSteps {
                 .map(JobStub::id)
                 .hasSize(1);
         premise("one run has begun, and later ones are skipped", staysSo(), oneRun);
-        AgentSystem nomad = AgentSystem.nomad(cluster);
-        nomad.restart(leader(Agent.NOMAD));
+        AgentSystem nomad = RunningCluster.of(cluster).systems().nomad();
+        RunningCluster.of(cluster).restarts().restart(nomad, leader(Agent.NOMAD));
         awaitReady();
         verify("there is still one run", staysSo(), oneRun);
     }
@@ -253,7 +255,7 @@ record NomadBugs(Cluster cluster, Story story) implements BugSteps {
     @DisplayName("a reload changes the certificate that Nomad shows Consul")
     void aReloadTakesTheCertificate() {
         NodeSpec client = clients().get(0);
-        CertificateRotation rotation = CertificateRotation.on(cluster);
+        CertificateRenewal rotation = CertificateRenewal.on(cluster);
         Duration lifetime = Duration.ofSeconds(20);
         rotation.renew(List.of(client), Optional.of(lifetime), CertificateRotation.Nomad.RESTART);
         Instant expiry = cluster.timeline().instant().plus(lifetime);
@@ -263,10 +265,10 @@ record NomadBugs(Cluster cluster, Story story) implements BugSteps {
                 () -> await("its expiry", lifetime.plus(SOON))
                         .until(() -> cluster.timeline().instant().isAfter(expiry)));
         // That ends the connection which Nomad has open.
-        AgentSystem.consul(cluster).restart(client);
+        RunningCluster.of(cluster).restarts().restart(RunningCluster.of(cluster).systems().consul(), client);
         run(file("ghost").parse(cluster));
         // Consul may reset the connection before Nomad has read why.
-        Supplier<Boolean> isRefused = () -> Machine.of(cluster, client)
+        Supplier<Boolean> isRefused = () -> RunningCluster.of(cluster).machines().of(client)
                 .log(Service.NOMAD, 200)
                 .matches("(?s).*(tls: (bad|expired) certificate|still unable to update services in Consul).*");
         premise(
@@ -295,7 +297,7 @@ record NomadBugs(Cluster cluster, Story story) implements BugSteps {
     private void checkPasses(JobFile file) {
         RunningJob job = start(file, 1);
         Allocation allocation = job.running().get(0);
-        Machine client = Machine.of(cluster, allocation.nodeName());
+        Machine client = RunningCluster.of(cluster).machines().of(allocation.nodeName());
         String url = "http://" + client.address() + ":"
                 + cluster.nomad().allocations().ports(allocation.id()).get("http") + "/health?full=1";
         premise(

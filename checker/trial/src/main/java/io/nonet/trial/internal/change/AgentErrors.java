@@ -1,9 +1,9 @@
 package io.nonet.trial.internal.change;
 
-import io.nonet.cluster.AgentSystem;
+import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.MachineException;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.topology.NodeSpec;
 import io.nonet.trial.internal.rollout.AgentDifference;
@@ -80,14 +80,14 @@ public final class AgentErrors {
     }
 
     private Stream<Logged> read(Instant since) {
-        return AgentSystem.all(cluster).stream()
+        return RunningCluster.of(cluster).systems().all().stream()
                 .flatMap(system -> Parallel.map(system.agents(), node -> read(system, node, since)).stream())
                 .flatMap(List::stream);
     }
 
     private List<Logged> read(AgentSystem system, NodeSpec node, Instant since) {
         try {
-            return Machine.of(cluster, node)
+            return RunningCluster.of(cluster).machines().of(node)
                     .log(system.service(), LINES)
                     .lines()
                     .filter(line -> !line.contains("from=" + ApiProxy.SOURCE) && !line.contains("http: request failed"))

@@ -1,8 +1,8 @@
 package io.nonet.trial.internal.change;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.trial.internal.rollout.AgentRollout;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.trial.internal.rollout.AgentDifference;
@@ -73,7 +73,7 @@ public record KeptOnDisk(AgentDifference change, List<NodeSpec> nodes, String is
     /** Words if an agent does not follow it. */
     public Optional<String> whyIdle(Cluster cluster) {
         return nodes.stream()
-                .filter(node -> !Machine.of(cluster, node)
+                .filter(node -> !RunningCluster.of(cluster).machines().of(node)
                         .exec(LIMIT, List.of("sh", "-c", isUsed))
                         .succeeded())
                 .findFirst()

@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.change;
 
+import io.nonet.cluster.internal.ClusterSnapshots;
 import io.nonet.trial.internal.rollout.ChangeValidation;
-import io.nonet.cluster.Snapshots;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.VersionCheck;
 import io.nonet.jobs.internal.model.GroupBlock;
@@ -45,7 +45,7 @@ public record PlannedChange(AgentChange agents, Optional<Path> snapshot, Optiona
             throw new JobFileException(NO_CHANGE);
         }
         VersionCheck.requireUpgradable(agents.from(), agents.applyTo(agents.from()));
-        snapshot.ifPresent(folder -> Snapshots.requireRestorable(folder, agents.from()));
+        snapshot.ifPresent(folder -> ClusterSnapshots.requireRestorable(folder, agents.from()));
     }
 
     /** Describes the differences that the cluster gets, or else the others. */

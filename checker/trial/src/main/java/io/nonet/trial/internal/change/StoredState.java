@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.change;
 
+import io.nonet.cluster.internal.RunningCluster;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -9,7 +10,6 @@ import io.nonet.client.ClientException;
 import io.nonet.client.HttpApi;
 import io.nonet.client.internal.Json;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
@@ -208,8 +208,7 @@ public final class StoredState {
     }
 
     private void readConsul(Map<String, String> state) {
-        List<String[]> keys = Machine.of(
-                        cluster, cluster.topology().consulServers().get(0))
+        List<String[]> keys = RunningCluster.of(cluster).machines().of(cluster.topology().consulServers().get(0))
                 .run(LIMIT, "cannot read Consul's keys", List.of("bash", "-c", KEYS))
                 .lines()
                 .map(line -> line.split(" ", 3))

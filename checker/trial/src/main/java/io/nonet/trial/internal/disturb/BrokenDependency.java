@@ -5,7 +5,7 @@ import io.nonet.chaos.Injection;
 import io.nonet.chaos.ServiceFault;
 import io.nonet.chaos.VacuousFaultException;
 import io.nonet.chaos.link.Effect;
-import io.nonet.chaos.link.TaskOrder;
+import io.nonet.chaos.link.internal.TaskOrder;
 import io.nonet.junit.Story;
 import io.nonet.trial.internal.observe.Dependency;
 import io.nonet.trial.internal.round.JobObservation.BrokenCalls;
@@ -90,7 +90,7 @@ final class BrokenDependency {
                     new ServiceFault(
                             TaskOrder.GROUP + dependency.caller().job() + "/"
                                     + dependency.caller().name(),
-                            TaskOrder.SERVICE + dependency.service(),
+                            ServiceFault.SERVICE + dependency.service(),
                             effect,
                             true,
                             true),

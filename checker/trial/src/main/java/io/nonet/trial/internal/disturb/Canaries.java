@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.disturb;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.client.nomad.Deployment;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.scenarios.trial.Balancer;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.round.Group;
@@ -67,7 +67,7 @@ final class Canaries {
         return allocations.read(allocation).stream()
                 .flatMap(found -> allocations.ports(allocation).values().stream()
                         .map(port ->
-                                Machine.of(context.cluster, found.nodeName()).address() + ":" + port));
+                                RunningCluster.of(context.cluster).machines().of(found.nodeName()).address() + ":" + port));
     }
 
     private void note(Group group, int canaries, List<ServiceProbe> probes, long requests) {

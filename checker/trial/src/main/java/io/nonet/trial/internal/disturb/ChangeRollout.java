@@ -1,8 +1,7 @@
 package io.nonet.trial.internal.disturb;
 
-import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.ClusterParts;
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.operator.Operator;
 import io.nonet.topology.Agent;
@@ -135,7 +134,7 @@ record ChangeRollout(Rehearsal rehearsal) implements DisturbanceAction {
                 .ifPresent(words -> steps.take("compare the folders of the host volumes", () -> Optional.of(words)));
         noteFurtherSteps(steps);
         if (rehearsal.isUpgrade()) {
-            ClusterParts.of(cluster)
+            RunningCluster.of(cluster)
                     .provisioner()
                     .prepare(rehearsal.next.topology(), line -> context.story.step(line, () -> {}));
             steps.run("save a snapshot", () -> Operator.on(cluster).saveSnapshot(rehearsal.backup()));
@@ -145,13 +144,13 @@ record ChangeRollout(Rehearsal rehearsal) implements DisturbanceAction {
         }
         rehearsal.agents.aimAt(rehearsal.next);
         if (rehearsal.today.hasAcls(Agent.CONSUL)) {
-            rehearsal.agents.createTokens(AgentSystem.consul(cluster));
+            rehearsal.agents.createTokens(RunningCluster.of(cluster).systems().consul());
         }
     }
 
     private Optional<String> validate(Cluster cluster) {
         Topology next = rehearsal.next.topology();
-        Machine machine = Machine.of(cluster, cluster.topology().nomadServers().get(0));
+        Machine machine = RunningCluster.of(cluster).machines().of(cluster.topology().nomadServers().get(0));
         next.agents().stream()
                 .filter(rehearsal.change.agents()::changesVersion)
                 .forEach(agent -> machine.install(agent, next.versions().of(agent)));

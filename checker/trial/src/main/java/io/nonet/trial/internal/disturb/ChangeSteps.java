@@ -1,14 +1,12 @@
 package io.nonet.trial.internal.disturb;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.trial.internal.rollout.AgentRollout;
-import io.nonet.cluster.AgentSystem;
+import io.nonet.cluster.internal.AgentSystem;
 import io.nonet.cluster.NotReadyException;
-import io.nonet.cluster.Readiness;
+import io.nonet.cluster.internal.ReadinessCheck;
 import io.nonet.cluster.internal.AgentTimers;
-import io.nonet.cluster.internal.ClusterClients;
-import io.nonet.cluster.internal.Machine;
-import io.nonet.cluster.internal.Operations;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
@@ -95,7 +93,7 @@ final class ChangeSteps {
                     () -> restartOnce(node, agent, areServersMixed));
         }
         if (problem.isPresent() && node.is(agent.servers())) {
-            ClusterClients.of(context.cluster).askServersOtherThan(node);
+            RunningCluster.of(context.cluster).clients().askServersOtherThan(node);
         }
         if (problem.filter(this::isUnrelated).isPresent()) {
             throw new InconclusiveException(problem.get() + ". The change does not explain that.");
@@ -114,14 +112,14 @@ final class ChangeSteps {
             if (isBroken) {
                 rehearsal.agents.restart(node, agent);
             } else {
-                system.restart(node);
+                RunningCluster.of(context.cluster).restarts().restart(system, node);
             }
         });
         if (problem.isEmpty() && node.is(agent.servers())) {
             var unusedIfMixed = context.waits.until(
                     "the servers have their votes",
                     TO_SETTLE,
-                    () -> Readiness.of(context.cluster).problemsOfServers(system).stream()
+                    () -> RunningCluster.of(context.cluster).readiness().check().problemsOfServers(system).stream()
                             .findFirst());
         }
         return problem;
@@ -131,7 +129,7 @@ final class ChangeSteps {
         // With one server, each agent notices its restart.
         context.cluster.topology().nodes().forEach(context.victims::disturbs);
         try {
-            Operations.of(context.cluster).forced(restart);
+            RunningCluster.of(context.cluster).operations().forced(restart);
             return Optional.empty();
         } catch (NotReadyException e) {
             return Optional.of(agent.title() + " does not come back. " + String.join("\n", e.problems()));
@@ -145,11 +143,11 @@ final class ChangeSteps {
     private Optional<String> restartOnce(NodeSpec node, Agent agent, boolean areServersMixed) {
         AgentSystem system = LeaderFaults.system(context, agent);
         Optional<String> id = clientId(node, agent);
-        Optional<String> notBack = comesBack(agent, () -> system.restart(node));
+        Optional<String> notBack = comesBack(agent, () -> RunningCluster.of(context.cluster).restarts().restart(system, node));
         if (notBack.isPresent()) {
             return notBack;
         }
-        Readiness readiness = Readiness.of(context.cluster).despiteDrains();
+        ReadinessCheck readiness = RunningCluster.of(context.cluster).readiness().check().despiteDrains();
         Supplier<Optional<String>> lostState = () -> areServersMixed ? Optional.empty() : lostState(node, agent, id);
         Optional<String> problem = context.waits.until("the cluster is ready", toComeBack(system), () -> {
             if (node.is(agent.servers())) {
@@ -173,7 +171,7 @@ final class ChangeSteps {
     /** Gossip calls a lost member again, there may be an election, and a server waits for its vote. */
     private Duration toComeBack(AgentSystem system) {
         AgentTimers timers = system.timers();
-        return Machine.of(context.cluster, system.servers().get(0))
+        return RunningCluster.of(context.cluster).machines().of(system.servers().get(0))
                 .hostSpeed()
                 .stretch(AgentTimers.RECONNECT_INTERVAL.plus(timers.election()).plus(timers.stabilization()));
     }
@@ -219,7 +217,7 @@ final class ChangeSteps {
     /** It is a step of the runbook, and not a hidden repair. An agent that does not come back may leave nobody to ask. */
     void makeEligible() {
         if (failure.isPresent()
-                || !Readiness.of(context.cluster).despiteDrains().problems().isEmpty()) {
+                || !RunningCluster.of(context.cluster).readiness().check().despiteDrains().problems().isEmpty()) {
             return;
         }
         for (NodeStub client : ineligible()) {

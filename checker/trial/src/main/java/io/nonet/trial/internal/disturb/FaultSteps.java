@@ -1,10 +1,10 @@
 package io.nonet.trial.internal.disturb;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.chaos.Fault;
 import io.nonet.chaos.Injection;
 import io.nonet.chaos.MachineFault;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Readiness;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.Workarounds;
 import io.nonet.junit.Story;
@@ -154,11 +154,11 @@ public final class FaultSteps {
         unhealed = story.await(
                 "wait until the cluster is ready",
                 setup.jobs().timers.recovery(),
-                () -> Readiness.of(cluster).awaitUnaided());
+                () -> RunningCluster.of(cluster).readiness().check().awaitUnaided());
         if (!unhealed.isEmpty()) {
             Notes.incident(cluster.timeline(), notHealed());
             afterwards(() -> {
-                Readiness.of(cluster).recover(Polling.READY_AGAIN);
+                RunningCluster.of(cluster).readiness().check().recover(Polling.READY_AGAIN);
                 unhealed = List.of();
             });
         }

@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.disturb;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.jobs.internal.model.EventType;
 import io.nonet.jobs.internal.model.TaskBlock;
@@ -51,7 +52,7 @@ public record LiveTemplate(TrialJob job, Group group, Task task, TaskBlock owner
     }
 
     public Machine client() {
-        return Machine.of(job.running.cluster(), task.allocation().nodeName());
+        return RunningCluster.of(job.running.cluster()).machines().of(task.allocation().nodeName());
     }
 
     boolean hasNewEvent(EventType type) {

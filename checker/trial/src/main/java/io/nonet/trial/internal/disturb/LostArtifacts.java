@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.disturb;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Parallel;
@@ -90,7 +91,7 @@ final class LostArtifacts implements DisturbanceAction {
         TrialJob job = context.jobs.of(group);
         Allocation instance = context.victims.pickInstance(group);
         List<Machine> clients = context.cluster.topology().nomadClients().stream()
-                .map(node -> Machine.of(context.cluster, node))
+                .map(node -> RunningCluster.of(context.cluster).machines().of(node))
                 .toList();
         List<String> block = new ArrayList<>(List.of("sh", "-c", BLOCK, "sh"));
         for (ArtifactServer server : servers(group)) {

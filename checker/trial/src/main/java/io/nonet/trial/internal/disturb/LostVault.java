@@ -1,8 +1,8 @@
 package io.nonet.trial.internal.disturb;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.chaos.ProcessFault;
 import io.nonet.cluster.Service;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.jobs.internal.model.TemplateBlock;
 import io.nonet.jobs.internal.vault.Engines;
 import io.nonet.topology.Topology;
@@ -56,7 +56,7 @@ final class LostVault implements DisturbanceAction {
                 .toList();
         context.faults.withFaults(
                 List.of(new ProcessFault(
-                        Machine.ofVault(context.cluster).node().name(), Service.VAULT, ProcessFault.Action.KILL)),
+                        RunningCluster.of(context.cluster).machines().ofVault().node().name(), Service.VAULT, ProcessFault.Action.KILL)),
                 "Vault was killed",
                 () -> {
                     LongOutage.await(context, templates, "Vault", FOR_VAULT, ShortTimers.OF_VAULT);

@@ -1,7 +1,8 @@
 package io.nonet.trial.internal.disturb;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.client.nomad.NodeStub;
-import io.nonet.cluster.AgentSystem;
+import io.nonet.cluster.internal.AgentSystem;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
@@ -22,13 +23,13 @@ record Restarts(RoundContext context, ChangeSteps steps, Rehearsal rehearsal, bo
     List<String> run() {
         List<String> leftOut = new ArrayList<>();
         if (rehearsal.needsNomadFirst()) {
-            rollOut(AgentSystem.nomad(context.cluster), leftOut);
+            rollOut(RunningCluster.of(context.cluster).systems().nomad(), leftOut);
             steps.startAnew();
-            rollOut(AgentSystem.consul(context.cluster), leftOut);
+            rollOut(RunningCluster.of(context.cluster).systems().consul(), leftOut);
         } else {
-            AgentSystem.all(context.cluster).forEach(system -> rollOut(system, leftOut));
+            RunningCluster.of(context.cluster).systems().all().forEach(system -> rollOut(system, leftOut));
         }
-        for (AgentSystem system : AgentSystem.all(context.cluster)) {
+        for (AgentSystem system : RunningCluster.of(context.cluster).systems().all()) {
             if (rehearsal.change.agents().changesVersion(system.agent())) {
                 steps.take(
                         "restart " + system.agent().title() + "'s leader, so that there is an election",

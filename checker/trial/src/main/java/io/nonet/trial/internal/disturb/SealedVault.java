@@ -1,8 +1,8 @@
 package io.nonet.trial.internal.disturb;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.chaos.SealFault;
 import io.nonet.client.nomad.Allocation;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.jobs.internal.model.EventType;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.trial.internal.jobs.TrialJob;
@@ -30,7 +30,7 @@ final class SealedVault {
                 .map(Allocation::id)
                 .collect(Collectors.toSet());
         context.faults.during(
-                new SealFault(Machine.ofVault(context.cluster).node().name()), () -> {
+                new SealFault(RunningCluster.of(context.cluster).machines().ofVault().node().name()), () -> {
                     action.run();
                     List<TrialJob> hit = context.jobs.groups().stream()
                             .filter(group -> group.usesVault() && !context.victims.spared(group))

@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.disturb;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Readiness;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.Waiting;
@@ -96,7 +96,7 @@ public final class ShortTimers implements AutoCloseable {
                     }
                   }
                 }
-                """.formatted(PORT, Machine.ofVault(cluster).address(), Port.VAULT_HTTPS.number(), LEASE.toSeconds());
+                """.formatted(PORT, RunningCluster.of(cluster).machines().ofVault().address(), Port.VAULT_HTTPS.number(), LEASE.toSeconds());
         return List.of(
                 new MachineFile(SERVICE + "/nginx.conf", proxy, 0600),
                 new MachineFile(SERVICE + "/run", "#!/bin/sh\nexec nginx -p \"$PWD\" -e errors -c nginx.conf\n", 0700));
@@ -140,10 +140,10 @@ public final class ShortTimers implements AutoCloseable {
 
     private void restartAfter(Consumer<Machine> change) {
         Parallel.forEach(cluster.topology().nomadClients(), client -> {
-            change.accept(Machine.of(cluster, client));
+            change.accept(RunningCluster.of(cluster).machines().of(client));
             new ClientAgent(cluster, client).restartWithoutLeaving();
         });
-        Readiness.of(cluster).recover(Polling.READY_AGAIN);
+        RunningCluster.of(cluster).readiness().check().recover(Polling.READY_AGAIN);
     }
 
     /** Restores the usual timers, also on an interrupted thread. */

@@ -1,9 +1,9 @@
 package io.nonet.trial.internal.disturb;
 
-import io.nonet.cluster.AgentSystem;
+import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.KnownDifference;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.topology.NodeSpec;
@@ -32,7 +32,7 @@ final class StockElection {
     StockElection(RoundContext context) {
         this.context = context;
         this.cluster = context.cluster;
-        this.consul = AgentSystem.consul(cluster);
+        this.consul = RunningCluster.of(cluster).systems().consul();
         context.faults.afterwards(() -> restore(consul.servers()));
         context.story.step(
                 "give Consul's servers their default timers", () -> Parallel.forEach(consul.servers(), this::slowDown));
@@ -46,12 +46,12 @@ final class StockElection {
     }
 
     private void slowDown(NodeSpec server) {
-        Machine.of(cluster, server)
+        RunningCluster.of(cluster).machines().of(server)
                 .write(List.of(new MachineFile(FILE, "{\"performance\": {\"raft_multiplier\": 5}}", 0644)));
         try {
             cluster.consul(server).agent().reload();
         } finally {
-            Machine.of(cluster, server).run(Polling.SOON, "cannot remove " + FILE, List.of("rm", FILE));
+            RunningCluster.of(cluster).machines().of(server).run(Polling.SOON, "cannot remove " + FILE, List.of("rm", FILE));
         }
     }
 

@@ -1,10 +1,10 @@
 package io.nonet.trial.internal.disturb;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.ClusterClients;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.trial.internal.jobs.InconclusiveException;
@@ -207,7 +207,7 @@ public final class TargetPicker {
     NodeSpec disturbs(NodeSpec node) {
         setup.disturbed().put(node.name(), cluster.timeline().nanos());
         if (node.is(Role.NOMAD_CLIENT)) {
-            ClusterClients.of(cluster).askServersOtherThan(node);
+            RunningCluster.of(cluster).clients().askServersOtherThan(node);
         }
         return node;
     }

@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.jobs;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
@@ -57,7 +58,7 @@ public final class AppArmorProfiles {
      */
     public void requireNoneToBlame(TrialJobs jobs, String failure) {
         List<Machine> clients = cluster.topology().nomadClients().stream()
-                .flatMap(client -> Machine.find(cluster, client).stream())
+                .flatMap(client -> RunningCluster.of(cluster).machines().find(client).stream())
                 .toList();
         List<Denial> denials;
         try {

@@ -1,9 +1,9 @@
 package io.nonet.trial.internal.jobs;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.start.CheckAnswer;
@@ -51,7 +51,7 @@ public final class CheckAnswers {
             return Stream.empty();
         }
         return cluster
-                .consul(Machine.of(cluster, allocation.nodeName()).node())
+                .consul(RunningCluster.of(cluster).machines().of(allocation.nodeName()).node())
                 .withCallTimeout(Duration.ofSeconds(3))
                 .services()
                 .checks()

@@ -1,6 +1,7 @@
 package io.nonet.trial.internal.jobs;
 
-import io.nonet.cluster.AgentSystem;
+import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.AgentTimers;
 import java.time.Duration;
@@ -14,12 +15,12 @@ import java.util.Optional;
  */
 public record ClusterTimers(AgentTimers servers, AgentTimers clients, Optional<AgentTimers> consul) {
     static ClusterTimers of(Cluster cluster) {
-        AgentSystem nomad = AgentSystem.nomad(cluster);
+        AgentSystem nomad = RunningCluster.of(cluster).systems().nomad();
         return new ClusterTimers(
                 nomad.timers(),
                 nomad.timers(cluster.topology().nomadClients()),
                 cluster.topology().hasConsul()
-                        ? Optional.of(AgentSystem.consul(cluster).timers())
+                        ? Optional.of(RunningCluster.of(cluster).systems().consul().timers())
                         : Optional.empty());
     }
 

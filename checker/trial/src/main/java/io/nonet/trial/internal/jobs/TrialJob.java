@@ -1,11 +1,11 @@
 package io.nonet.trial.internal.jobs;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.Nodes;
 import io.nonet.client.nomad.PlacementFailure;
-import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.AgentTimers;
 import io.nonet.jobs.internal.health.JobVersion;
@@ -115,7 +115,7 @@ public final class TrialJob {
         List<NodeSpec> own = ClientProperties.allowing(cluster.topology(), group.block());
         AgentTimers clients = own.isEmpty() || own.equals(cluster.topology().nomadClients())
                 ? timers.clients()
-                : AgentSystem.nomad(cluster).timers(own);
+                : RunningCluster.of(cluster).systems().nomad().timers(own);
         return new ClientTimes(clients.maxKillTimeout(), timers.servers().heartbeatInterval());
     }
 

@@ -1,9 +1,9 @@
 package io.nonet.trial.internal.jobs;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.client.nomad.Allocation;
-import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Workarounds;
 import io.nonet.jobs.internal.KeptData;
@@ -542,7 +542,7 @@ public final class TrialJobs {
     /** Removes any jobs that were submitted. */
     public static void remove(Cluster cluster, List<RunningJob> jobs) {
         jobs.forEach(job -> job.nomad().jobs().stop(job.id(), true));
-        Duration toStop = AgentSystem.nomad(cluster)
+        Duration toStop = RunningCluster.of(cluster).systems().nomad()
                 .timers(cluster.topology().nomadClients())
                 .maxKillTimeout();
         new Waits(cluster.timeline())

@@ -1,11 +1,10 @@
 package io.nonet.trial.internal.observe;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.chaos.internal.workload.RepeatedWork;
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.NodeStub;
-import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.jobs.internal.relay.Relay;
 import io.nonet.junit.Story;
 import io.nonet.topology.internal.ConsulNames;
@@ -75,7 +74,7 @@ public final class ClusterWatch implements AutoCloseable {
                 .collect(Collectors.toSet());
         this.relayFailures = relayFailures;
         this.knownFailures = relayFailures.getAsLong();
-        this.knownStalls = Machine.totalTimeStalled(cluster);
+        this.knownStalls = RunningCluster.of(cluster).machines().totalTimeStalled();
         this.begin = now();
         this.lastTick = begin;
         this.polling = RepeatedWork.start(
@@ -103,11 +102,11 @@ public final class ClusterWatch implements AutoCloseable {
         if (sinceLast.minus(PAUSE).compareTo(LONGEST_STALL) > 0) {
             saw("this host did not run Nonet for " + Phrases.seconds(sinceLast.minus(PAUSE)), sinceLast, false);
         }
-        Duration stalls = Machine.totalTimeStalled(cluster);
+        Duration stalls = RunningCluster.of(cluster).machines().totalTimeStalled();
         if (stalls.compareTo(knownStalls) > 0) {
             saw(
                     "this host's connection to the cluster was interrupted",
-                    sinceLast.plus(TO_NOTICE_A_STALL).plus(Machine.longestRoundTrip(cluster)),
+                    sinceLast.plus(TO_NOTICE_A_STALL).plus(RunningCluster.of(cluster).machines().longestRoundTrip()),
                     false);
         }
         knownStalls = stalls;
@@ -140,7 +139,7 @@ public final class ClusterWatch implements AutoCloseable {
                             timers.consulsReport(),
                             false));
         } catch (ClientException e) {
-            boolean isExpected = AgentSystem.all(cluster).stream()
+            boolean isExpected = RunningCluster.of(cluster).systems().all().stream()
                     .flatMap(system -> system.servers().stream())
                     .anyMatch(server -> isDisturbed.test(server.name()));
             if (!isExpected) {

@@ -1,8 +1,8 @@
 package io.nonet.trial.internal.observe;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.trial.internal.round.Disk;
 import io.nonet.trial.internal.round.Disk.File;
 import io.nonet.trial.internal.round.Disk.Place;
@@ -78,7 +78,7 @@ final class DiskReader {
     private static Disk run(Cluster cluster, Group group, Allocation allocation, List<String> arguments) {
         return parse(
                 allocation,
-                AllocationsScript.run(Machine.of(cluster, allocation.nodeName()), arguments),
+                AllocationsScript.run(RunningCluster.of(cluster).machines().of(allocation.nodeName()), arguments),
                 templates(group),
                 group.lastingTasks().stream().findFirst().orElse(""));
     }

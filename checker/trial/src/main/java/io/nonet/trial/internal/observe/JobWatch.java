@@ -1,11 +1,11 @@
 package io.nonet.trial.internal.observe;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.chaos.internal.workload.RepeatedWork;
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.MachineException;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.scenarios.workload.AllocationHealth;
@@ -142,7 +142,7 @@ public final class JobWatch implements AutoCloseable {
                 .filter(one -> !gone.contains(one.id()))
                 .filter(one -> !one.clientStatus().equals("pending"))
                 .filter(one -> TrialJob.isPlaced(one)
-                        || Machine.of(cluster, one.nodeName()).isUp())
+                        || RunningCluster.of(cluster).machines().of(one.nodeName()).isUp())
                 .toList();
         Set<String> alive = new HashSet<>();
         if (!groups(group -> possible.stream().filter(group::has).count() > group.count())
@@ -170,7 +170,7 @@ public final class JobWatch implements AutoCloseable {
 
     private Set<String> aliveIfUp(NodeSpec client) {
         try {
-            return AllocationsScript.allocationsAlive(Machine.of(cluster, client));
+            return AllocationsScript.allocationsAlive(RunningCluster.of(cluster).machines().of(client));
         } catch (MachineException e) {
             // Nothing runs on a machine that is off.
             return Set.of();

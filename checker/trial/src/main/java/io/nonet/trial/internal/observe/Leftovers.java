@@ -1,8 +1,8 @@
 package io.nonet.trial.internal.observe;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.jobs.TrialJobs;
@@ -53,7 +53,7 @@ public final class Leftovers {
         Stream<String> processes = ended.values().stream()
                 .map(Allocation::nodeName)
                 .distinct()
-                .flatMap(client -> AllocationsScript.allocationsAlive(Machine.of(cluster, client)).stream())
+                .flatMap(client -> AllocationsScript.allocationsAlive(RunningCluster.of(cluster).machines().of(client)).stream())
                 .flatMap(id -> Stream.ofNullable(ended.get(id)))
                 .map(allocation ->
                         "a process of " + Phrases.name(allocation) + " still runs, but its allocation has ended");

@@ -1,8 +1,8 @@
 package io.nonet.trial.internal.observe;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.trial.internal.start.TaskProcesses;
 import java.util.HashMap;
 import java.util.List;
@@ -15,14 +15,14 @@ public final class Processes {
 
     /** Whether any is alive. */
     public static boolean run(Cluster cluster, Allocation allocation) {
-        return AllocationsScript.allocationsAlive(Machine.of(cluster, allocation.nodeName()))
+        return AllocationsScript.allocationsAlive(RunningCluster.of(cluster).machines().of(allocation.nodeName()))
                 .contains(allocation.id());
     }
 
     /** Returns the processes of each task that has any. Processes whose task is not known are under the empty name. */
     public static Map<String, TaskProcesses> byTask(Cluster cluster, Allocation allocation) {
         Map<String, TaskProcesses> tasks = new HashMap<>();
-        AllocationsScript.run(Machine.of(cluster, allocation.nodeName()), List.of("sockets", allocation.id()))
+        AllocationsScript.run(RunningCluster.of(cluster).machines().of(allocation.nodeName()), List.of("sockets", allocation.id()))
                 .forEach(line -> {
                     String[] fields = line.split("\t", -1);
                     List<TaskProcesses.Socket> sockets = Stream.of(fields)
@@ -48,7 +48,7 @@ public final class Processes {
 
     private static long signal(Cluster cluster, Allocation allocation, String mode, List<String> tasks) {
         return AllocationsScript.run(
-                        Machine.of(cluster, allocation.nodeName()),
+                        RunningCluster.of(cluster).machines().of(allocation.nodeName()),
                         Stream.concat(Stream.of(mode, allocation.id()), tasks.stream())
                                 .toList())
                 .count();

@@ -1,20 +1,14 @@
 package io.nonet.trial.internal.rollout;
 
-import io.nonet.cluster.ConsulControl;
-import io.nonet.cluster.Readiness;
-import io.nonet.cluster.Boot;
-import io.nonet.cluster.ClusterParts;
-import io.nonet.cluster.AgentRestart;
+import io.nonet.cluster.internal.ConsulControl;
+import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.AgentRestart;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.AgentSystem;
+import io.nonet.cluster.internal.AgentSystem;
 import io.nonet.client.ClientException;
 import io.nonet.cluster.internal.Capability;
-import io.nonet.cluster.internal.ClusterClients;
-import io.nonet.cluster.internal.ClusterCredentials;
-import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Machine;
-import io.nonet.cluster.internal.Operations;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.Procedure;
 import io.nonet.topology.Agent;
@@ -48,12 +42,12 @@ public final class AgentRollout {
 
     public AgentRollout(Cluster cluster) {
         this.cluster = cluster;
-        this.procedure = new Procedure(cluster);
+        this.procedure = RunningCluster.of(cluster).procedure();
         Map<String, String> byNode = new HashMap<>();
-        Machine.all(cluster).forEach(machine -> byNode.put(machine.node().name(), machine.address()));
+        RunningCluster.of(cluster).machines().all().forEach(machine -> byNode.put(machine.node().name(), machine.address()));
         // No file of an agent has the subnet, so any around the addresses will do.
         this.addresses = new Addresses(
-                Subnet.parse(Machine.all(cluster).get(0).address().replaceFirst("\\d+\\.\\d+$", "0.0/16")), byNode);
+                Subnet.parse(RunningCluster.of(cluster).machines().all().get(0).address().replaceFirst("\\d+\\.\\d+$", "0.0/16")), byNode);
     }
 
     /**
@@ -65,7 +59,7 @@ public final class AgentRollout {
     public void begin(VerbatimFiles today) {
         Map<NodeSpec, Map<String, NodeFiles.Text>> launched = Parallel.byItem(
                 cluster.topology().nodes(), node -> render(VerbatimFiles.asLaunched(cluster.topology()), node));
-        ClusterClients.of(cluster).follow(today);
+        RunningCluster.of(cluster).clients().follow(today);
         if (cluster.topology().agents().stream().noneMatch(today::areUsers)) {
             return;
         }
@@ -74,7 +68,7 @@ public final class AgentRollout {
             if (cluster.topology().hasConsul() && today.hasAcls(Agent.CONSUL)) {
                 new ConsulControl(cluster).createMissingTokens();
             }
-            Parallel.forEach(Machine.all(cluster), machine -> {
+            Parallel.forEach(RunningCluster.of(cluster).machines().all(), machine -> {
                 stopAndForget(machine, today);
                 replace(
                         machine,
@@ -86,8 +80,8 @@ public final class AgentRollout {
                         "cannot restart the tasks' proxy",
                         List.of("sh", "-c", "[ ! -d /etc/service/plain-api ] || sv term /etc/service/plain-api"));
             });
-            AgentSystem.all(cluster).forEach(this::start);
-            Readiness.of(cluster).recover(Procedure.LIMIT);
+            RunningCluster.of(cluster).systems().all().forEach(this::start);
+            RunningCluster.of(cluster).readiness().check().recover(Procedure.LIMIT);
         });
     }
 
@@ -95,7 +89,7 @@ public final class AgentRollout {
         for (Agent agent : cluster.topology().agents()) {
             if (machine.node().runs(agent)) {
                 machine.services().killAndKeepDown(Service.of(agent));
-                ClusterParts.of(cluster).reports().forget(machine.node(), agent);
+                RunningCluster.of(cluster).reports().forget(machine.node(), agent);
                 String folder = "/var/lib/" + agent.label();
                 // Consul keeps with each service the token that has registered it.
                 String forget = today.movesServerPorts(agent)
@@ -116,16 +110,16 @@ public final class AgentRollout {
     /** Servers first, since a client that finds none waits long before it tries again. */
     private void start(AgentSystem system) {
         Parallel.forEach(
-                system.servers(), node -> Machine.of(cluster, node).services().start(system.service()));
+                system.servers(), node -> RunningCluster.of(cluster).machines().of(node).services().start(system.service()));
         procedure.requireNone(
                 system.agent().title() + "'s servers answer",
                 () -> system.servers().stream()
                         .filter(server -> !system.answers(server))
                         .findFirst()
                         .map(server -> server.name() + " does not. "
-                                + Boot.endOfLog(Machine.of(cluster, server), system.service())));
+                                + RunningCluster.of(cluster).machines().of(server).endOfLog(system.service())));
         Runnable clients = () -> Parallel.forEach(
-                system.agents(), node -> Machine.of(cluster, node).services().start(system.service()));
+                system.agents(), node -> RunningCluster.of(cluster).machines().of(node).services().start(system.service()));
         if (system.agent() == Agent.CONSUL) {
             clients.run();
         }
@@ -141,13 +135,13 @@ public final class AgentRollout {
 
     /** From now on the cluster should have the ACLs and tokens of these files. */
     public void aimAt(VerbatimFiles files) {
-        ClusterClients.of(cluster).follow(files);
+        RunningCluster.of(cluster).clients().follow(files);
     }
 
     /** Makes the operator's token and the agents' stand-ins exist, as far as the servers have ACLs by now. Safe to repeat. */
     public void createTokens(AgentSystem system) {
         try {
-            if (ClusterCredentials.of(cluster).areUsersFiles(system.agent())) {
+            if (RunningCluster.of(cluster).credentials().areUsersFiles(system.agent())) {
                 system.restoreTokens();
             }
         } catch (ClientException notYet) {
@@ -162,10 +156,10 @@ public final class AgentRollout {
      * @param from the files that the agent has now
      */
     public void prepare(NodeSpec node, Agent agent, VerbatimFiles from, VerbatimFiles to) {
-        Machine machine = Machine.of(cluster, node);
+        Machine machine = RunningCluster.of(cluster).machines().of(node);
         String version = to.topology().versions(to.topology().node(node.name())).of(agent);
         if (!version.equals(cluster.topology().versions(node).of(agent))) {
-            ClusterParts.of(cluster).provisioner().place().require(Capability.UPGRADES);
+            RunningCluster.of(cluster).provisioner().place().require(Capability.UPGRADES);
             machine.install(agent, version);
             machine.write(
                     MachineFiles.upgrade(
@@ -175,7 +169,7 @@ public final class AgentRollout {
                             .stream()
                             .filter(file -> file.path().equals(NodeFiles.ENVIRONMENT))
                             .toList());
-            ClusterParts.of(cluster).recordUpgrade(node, agent, version);
+            RunningCluster.of(cluster).currentTopology().recordUpgrade(node, agent, version);
         }
         replace(
                 machine,
@@ -204,7 +198,7 @@ public final class AgentRollout {
             Map<String, NodeFiles.Text> old,
             Map<String, NodeFiles.Text> next,
             Predicate<String> isMeant) {
-        Operations.of(cluster).noteLastingChange("rehearse");
+        RunningCluster.of(cluster).operations().noteLastingChange("rehearse");
         List<String> remove = new ArrayList<>(List.of("rm", "-f"));
         old.keySet().stream()
                 .filter(isMeant)
@@ -227,12 +221,12 @@ public final class AgentRollout {
         return files.render(node, addresses, new NodeFiles.Secrets() {
             @Override
             public String gossipKey(Agent whose) {
-                return ClusterDirectory.of(cluster).readGossipKey(whose).orElseThrow();
+                return RunningCluster.of(cluster).directory().readGossipKey(whose).orElseThrow();
             }
 
             @Override
             public String token(String name) {
-                return ClusterCredentials.of(cluster).token(name);
+                return RunningCluster.of(cluster).credentials().token(name);
             }
         });
     }

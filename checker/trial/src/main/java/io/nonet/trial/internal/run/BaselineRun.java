@@ -1,8 +1,8 @@
 package io.nonet.trial.internal.run;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Readiness;
 import io.nonet.junit.Story;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
@@ -49,7 +49,7 @@ public final class BaselineRun {
         try {
             List<JobFile> files =
                     story.step("prepare a baseline run, since " + versions + " was never tested with Nonet", () -> {
-                        Readiness.of(cluster).recover(Polling.READY_AGAIN);
+                        RunningCluster.of(cluster).readiness().check().recover(Polling.READY_AGAIN);
                         stop(cluster, jobs);
                         return KnownGoodJob.like(
                                         jobs.stream().map(SubmittedJobs::model).toList(), cluster.topology())

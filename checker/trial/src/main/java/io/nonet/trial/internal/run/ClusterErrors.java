@@ -1,10 +1,10 @@
 package io.nonet.trial.internal.run;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static java.util.Objects.requireNonNullElse;
 
 import io.nonet.client.ClientException;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.ClusterClients;
 import io.nonet.junit.Story;
 import io.nonet.observe.Judged;
 import io.nonet.observe.Verdict;
@@ -37,13 +37,13 @@ final class ClusterErrors {
 
     /** The watches and clients of a trial pass over failed calls. If an answer lacked fields, what they saw proves nothing. */
     void requireCompleteAnswers() {
-        ClusterClients.of(cluster).incompleteAnswerSince(began).ifPresent(ClientException::throwIfIncompleteAnswer);
+        RunningCluster.of(cluster).clients().incompleteAnswerSince(began).ifPresent(ClientException::throwIfIncompleteAnswer);
     }
 
     /** The job's own failures are findings. So an exception is the fault of the cluster, of Nonet, or of the user's input. */
     Ending notTheJobsFault(Throwable e) {
         Optional<String> incomplete =
-                ClusterClients.of(cluster).incompleteAnswerSince(began).map(Story::reason);
+                RunningCluster.of(cluster).clients().incompleteAnswerSince(began).map(Story::reason);
         if (incomplete.isPresent() && !Thread.currentThread().isInterrupted()) {
             // Whatever else went wrong may follow from it.
             return new Ending(

@@ -1,8 +1,7 @@
 package io.nonet.trial.internal.run;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Readiness;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.junit.Story;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Finding;
@@ -213,7 +212,7 @@ final class Rounds {
 
     /** A round that shows nothing is repeated if Nonet's own connection to the cluster was interrupted in it. */
     private void runAlone(Disturbance disturbance, int repeats) {
-        Duration stalled = Machine.totalTimeStalled(cluster);
+        Duration stalled = RunningCluster.of(cluster).machines().totalTimeStalled();
         List<Ending> inVain = new ArrayList<>();
         Optional<Played> played = prepare(List.of(disturbance), inVain::add)
                 .filter(round -> !skipsForLackOfDependencies(disturbance))
@@ -224,7 +223,7 @@ final class Rounds {
                 .or(() -> played.map(Played::verdicts).flatMap(ResultLog::reasonToRepeat));
         if (spoilt.isPresent()
                 && repeats > 0
-                && Machine.totalTimeStalled(cluster).compareTo(stalled) > 0) {
+                && RunningCluster.of(cluster).machines().totalTimeStalled().compareTo(stalled) > 0) {
             log.keepAttempt(disturbance, spoilt.get());
             String why = "since this host's connection to the cluster was interrupted";
             story.step("repeat " + disturbance.label() + ", " + why, () -> {});
@@ -400,7 +399,7 @@ final class Rounds {
         story.await(
                 "wait until the cluster is ready",
                 Polling.READY_AGAIN,
-                () -> Readiness.of(cluster).recover(Polling.READY_AGAIN));
+                () -> RunningCluster.of(cluster).readiness().check().recover(Polling.READY_AGAIN));
         if (jobs.areBatchJobs()) {
             return;
         }

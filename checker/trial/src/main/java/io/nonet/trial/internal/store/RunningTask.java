@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.store;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static io.nonet.client.internal.JsonNodes.valuesOf;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -75,7 +76,7 @@ public final class RunningTask {
      * @throws MachineException if the client is off, or cannot tell
      */
     public static List<RunningTask> of(Cluster cluster, GroupBlock group, Allocation allocation) {
-        Machine client = Machine.of(cluster, allocation.nodeName());
+        Machine client = RunningCluster.of(cluster).machines().of(allocation.nodeName());
         return of(group.tasks(), allocation.id(), arguments -> TaskProcesses.ask(client, arguments));
     }
 

@@ -1,9 +1,9 @@
 package io.nonet.trial.internal.traffic;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.relay.Dialer;
 import io.nonet.jobs.internal.relay.Relay;
@@ -164,7 +164,7 @@ public final class Clients implements AutoCloseable {
 
     /** The part of a request's time that is the way to a distant cluster: to connect, for TLS, and to ask. */
     private Duration travel(ServiceProbe probe) {
-        return Machine.longestRoundTrip(cluster)
+        return RunningCluster.of(cluster).machines().longestRoundTrip()
                 .multipliedBy(2L + (probe.call().tls() ? 1 : 0) + (probe.hasSidecar() ? 1 : 0));
     }
 
@@ -209,7 +209,7 @@ public final class Clients implements AutoCloseable {
                 sent.stream().filter(probe -> !probe.isRequest()).toList();
         // MySQL blocks a host after a hundred connections without a login.
         connections.forEach(this::stop);
-        stores.find(sent, timeout.plus(Machine.longestRoundTrip(cluster).multipliedBy(TRIPS_OF_A_WRITE)));
+        stores.find(sent, timeout.plus(RunningCluster.of(cluster).machines().longestRoundTrip().multipliedBy(TRIPS_OF_A_WRITE)));
         connections.stream().filter(probe -> !stores.found.containsKey(probe)).forEach(this::resume);
         stores.refused.forEach((probe, why) -> Notes.incident(
                 cluster.timeline(),

@@ -1,11 +1,11 @@
 package io.nonet.trial.internal.traffic;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.client.ClientException;
 import io.nonet.client.consul.HealthCheck;
 import io.nonet.client.consul.ServiceInstance;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.MachineException;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.jobs.internal.discovery.Instance;
 import io.nonet.scenarios.workload.internal.Instances;
 import io.nonet.topology.internal.ConsulNames;
@@ -62,7 +62,7 @@ final class ConsulDiscovery implements Discovery {
             var own = cluster.consul(cluster.topology()
                             .node(ConsulNames.nodeOf(instance.node().name())))
                     .withCallTimeout(
-                            AGENT_TIMEOUT.plus(Machine.longestRoundTrip(cluster).multipliedBy(2)))
+                            AGENT_TIMEOUT.plus(RunningCluster.of(cluster).machines().longestRoundTrip().multipliedBy(2)))
                     .services();
             String id = instance.service().id();
             // Checks first: they are removed with their service.

@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.traffic;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -9,8 +10,6 @@ import io.nonet.client.internal.Json;
 import io.nonet.client.nomad.Namespaces;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Access;
-import io.nonet.cluster.internal.ClusterDirectory;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.docker.internal.DockerProvisioner;
 import io.nonet.docker.internal.SideContainer;
 import io.nonet.image.internal.ImageRecipe;
@@ -69,7 +68,7 @@ public final class EdgeBalancer implements AutoCloseable {
         this.entryPoints = Stream.concat(Stream.of("nonet"), named("entrypoints"))
                 .distinct()
                 .toList();
-        Access access = ClusterDirectory.of(cluster).read();
+        Access access = RunningCluster.of(cluster).directory().read();
         List<MachineFile> files = new ArrayList<>(List.of(
                 file("ca.pem", access.caCertificatePem()),
                 file("client.pem", access.operator().certificatePem()),
@@ -287,7 +286,7 @@ public final class EdgeBalancer implements AutoCloseable {
                     .nodes(agent.servers())
                     .forEach(server -> text.append("  server %s %s:%d\n"
                             .formatted(
-                                    server.name(), Machine.of(cluster, server).address(), port(agent))));
+                                    server.name(), RunningCluster.of(cluster).machines().of(server).address(), port(agent))));
         }
         return text.toString();
     }

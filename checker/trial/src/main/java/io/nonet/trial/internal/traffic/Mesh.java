@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.traffic;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.client.MutualTls;
 import io.nonet.client.consul.ConsulConnect;
 import io.nonet.client.nomad.Allocation;
@@ -182,7 +183,7 @@ public final class Mesh {
         if (caller.isEmpty()) {
             return Optional.of(what + "no instance runs");
         }
-        Machine machine = Machine.of(cluster, caller.get().nodeName());
+        Machine machine = RunningCluster.of(cluster).machines().of(caller.get().nodeName());
         boolean inBridge = upstream.group().block().isInBridge();
         ExecResult result = machine.exec(
                 Polling.SOON,

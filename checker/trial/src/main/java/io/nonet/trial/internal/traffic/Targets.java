@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.traffic;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.Cluster;
@@ -46,7 +47,7 @@ final class Targets {
         this.jobs = jobs;
         this.disturbed = disturbed;
         this.closers = closers;
-        this.nodeAddresses = Machine.all(cluster).stream().map(Machine::address).collect(Collectors.toSet());
+        this.nodeAddresses = RunningCluster.of(cluster).machines().all().stream().map(Machine::address).collect(Collectors.toSet());
     }
 
     /** The instances that get a probe, whenever it is asked. */

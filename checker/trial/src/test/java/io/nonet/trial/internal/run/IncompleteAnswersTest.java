@@ -5,11 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.nonet.client.UnexpectedAnswerException;
-import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Readiness;
-import io.nonet.cluster.internal.ClusterClients;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.jobs.testing.TestingCluster;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Verdict;
@@ -65,13 +61,13 @@ class IncompleteAnswersTest {
 
     @Test
     void endsTheWaitForReadiness() {
-        String leader = Machine.all(cluster).get(0).address();
+        String leader = RunningCluster.of(cluster).machines().all().get(0).address();
         agents.answers("/v1/status/leader", "\"" + leader + ":1\"")
                 .answers("/v1/operator/autopilot/health", "{\"Healthy\": true, \"Servers\": []}");
 
         assertNames(
                 "Nomad 1.6.3 without the field FailureTolerance,",
-                () -> Readiness.of(cluster).await(LIMIT));
+                () -> RunningCluster.of(cluster).readiness().check().await(LIMIT));
     }
 
     @Test
@@ -80,14 +76,14 @@ class IncompleteAnswersTest {
 
         assertNames(
                 "Consul 1.14.3 without the field Status,",
-                () -> Readiness.of(cluster).recover(LIMIT));
+                () -> RunningCluster.of(cluster).readiness().check().recover(LIMIT));
     }
 
     @Test
     void anAgentThatGivesItCountsAsAnswering() {
         agents.answers("/v1/agent/self", "{}");
 
-        assertThat(AgentSystem.nomad(cluster)
+        assertThat(RunningCluster.of(cluster).systems().nomad()
                         .answers(cluster.topology().nomadServers().get(0)))
                 .isTrue();
     }
@@ -97,8 +93,8 @@ class IncompleteAnswersTest {
         assertNames(NO_NAME, this::hasNamespaces);
         assertNames(NO_NAME, this::hasNamespaces);
 
-        assertThat(ClusterClients.of(cluster).incompleteAnswerSince(0)).isPresent();
-        assertThat(ClusterClients.of(cluster)
+        assertThat(RunningCluster.of(cluster).clients().incompleteAnswerSince(0)).isPresent();
+        assertThat(RunningCluster.of(cluster).clients()
                         .incompleteAnswerSince(cluster.timeline().nanos()))
                 .isEmpty();
         assertThat(cluster.timeline().snapshot().values(Step.class))

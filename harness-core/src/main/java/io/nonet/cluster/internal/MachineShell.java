@@ -1,0 +1,62 @@
+package io.nonet.cluster.internal;
+
+import io.nonet.cluster.NodeShell;
+import io.nonet.cluster.ExecResult;
+import io.nonet.cluster.Cluster;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.config.internal.MachineFile;
+import io.nonet.topology.internal.NodeFiles;
+import java.time.Duration;
+import java.util.List;
+
+/** Runs commands on a node's machine, and records each as a step. */
+public final class MachineShell implements NodeShell {
+    private static final Duration LIMIT = Duration.ofMinutes(5);
+
+    private final Cluster cluster;
+    private final NodeSpec node;
+
+    MachineShell(Cluster cluster, NodeSpec node) {
+        this.cluster = cluster;
+        this.node = node;
+    }
+
+
+@Override
+public String run(String command) {
+        return RunningCluster.of(cluster).procedure()
+                .step(
+                        described(command),
+                        () -> RunningCluster.of(cluster).machines().of(node).run(LIMIT, "'" + command + "' fails", marked(command)));
+    }
+
+
+@Override
+public ExecResult attempt(String command) {
+        return RunningCluster.of(cluster).procedure()
+                .step(described(command), () -> RunningCluster.of(cluster).machines().of(node).exec(LIMIT, marked(command)));
+    }
+
+    /** The reset between tests ends what such a command leaves running. */
+    private static List<String> marked(String command) {
+        return List.of("env", NodeReset.OF_A_SHELL + "=1", "sh", "-c", command);
+    }
+
+
+@Override
+public void write(String path, String content) {
+        asCommand(
+                "write " + path,
+                () -> RunningCluster.of(cluster).machines().of(node).write(List.of(new MachineFile(path, content, NodeFiles.SECRET))));
+    }
+
+
+@Override
+public void asCommand(String command, Runnable action) {
+        RunningCluster.of(cluster).procedure().step(described(command), action);
+    }
+
+    private String described(String command) {
+        return "on " + node.name() + ": " + command;
+    }
+}

@@ -1,0 +1,21 @@
+package io.nonet.cluster.internal;
+
+import java.util.Collection;
+import java.util.TreeSet;
+import java.util.Set;
+import java.util.List;
+import io.nonet.topology.NodeSpec;
+import static java.util.stream.Collectors.toCollection;
+/** Names nodes in messages, and in sets that are compared. */
+final class NodeNames {
+    private NodeNames() {}
+
+    public static Set<String> names(List<NodeSpec> nodes) {
+        return nodes.stream().map(NodeSpec::name).collect(toCollection(TreeSet::new));
+    }
+
+    /** A few names, or else their number with the noun. */
+    static String some(Collection<String> names, String plural) {
+        return names.size() > 3 ? names.size() + " " + plural : String.join(", ", names);
+    }
+}
