@@ -1,5 +1,6 @@
 package io.nonet.operator;
 
+import io.nonet.support.internal.Implementations;
 import io.nonet.chaos.Fault;
 import io.nonet.chaos.Healed;
 import io.nonet.chaos.Injections;
@@ -36,16 +37,16 @@ import java.util.Optional;
  * leader:consul}. A wrong word throws a {@link io.nonet.topology.TopologyException} before anything has changed.
  *
  * <p>A fault returns once its effect is proved, and lasts until it is healed or its result is closed. If the proof fails, it throws a {@link
- * io.nonet.chaos.VacuousFaultException}, and the fault stays until {@link #heal()}. Restarts, upgrades and other changes follow the rules of
- * {@link io.nonet.cluster.internal.Operations}: they are refused if they would cost a quorum, and end with leaders.
+ * io.nonet.chaos.VacuousFaultException}, and the fault stays until {@link #heal()}. Restarts, upgrades and other changes are refused if they would cost a quorum, and end with leaders.
  *
  * <p>Immutable. Run one change at a time. Do not implement this interface or its nested ones, except the listener: they gain methods.
  */
 public interface Operator {
     /** The operator of a cluster, which another process may have launched. */
-    static Operator on(Cluster cluster) {
-        return new ClusterOperator(Session.of(cluster));
-    }
+static Operator on(Cluster cluster) { return Implementations.of(Factory.class, "nonet-chaos").on(cluster); }
+
+/** What {@link #on} finds as a service. */
+interface Factory { Operator on(Cluster cluster); }
 
     /** Gets the lines that a command prints. Warnings are on the cluster's timeline. */
     @FunctionalInterface

@@ -1,5 +1,6 @@
 package io.nonet.chaos;
 
+import io.nonet.chaos.internal.fault.FaultJson;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,11 +1,11 @@
 package io.nonet.cli;
 
+import io.nonet.junit.internal.FailureWords;
 import io.nonet.cli.internal.command.CliCommand;
 import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.cli.internal.command.Terminal;
 import io.nonet.jobs.internal.settings.WrongSettingException;
-import io.nonet.junit.Story;
-import io.nonet.observe.internal.RunFileException;
+import io.nonet.observe.files.internal.RunFileException;
 import io.nonet.support.internal.NearestWord;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -29,7 +29,7 @@ record ErrorReporter(Terminal terminal, boolean debug)
     @Override
     public int handleExecutionException(Exception failure, CommandLine command, ParseResult parsed) {
         if (failure instanceof WrongSettingException) {
-            return handleParseException(new ParameterException(command, Story.reason(failure)), new String[0]);
+            return handleParseException(new ParameterException(command, FailureWords.reason(failure)), new String[0]);
         }
         return failure instanceof ParameterException wrong
                 ? handleParseException(wrong, new String[0])

@@ -1,5 +1,6 @@
 package io.nonet.cli;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 

@@ -1,5 +1,6 @@
 package io.nonet.cli;
 
+import io.nonet.chaos.internal.schedule.FaultKind;
 import io.nonet.architecture.Checkout;
 import static io.nonet.cli.Manual.ROOT;
 import static io.nonet.cli.Manual.pages;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.observe.RunFolder;
-import io.nonet.observe.internal.RunFileException;
+import io.nonet.observe.files.internal.RunFileException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

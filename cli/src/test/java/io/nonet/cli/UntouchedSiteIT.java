@@ -1,5 +1,7 @@
 package io.nonet.cli;
 
+import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.jobs.internal.running.TrafficSender;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
@@ -439,7 +441,7 @@ class UntouchedSiteIT {
                                     "-name=billing",
                                     "-address=" + site[0],
                                     "-port=" + site[1]));
-            try (ServiceTraffic traffic = ServiceTraffic.discovering(cluster, "billing")) {
+            try (ServiceTraffic traffic = TrafficSender.discovering(cluster, "billing")) {
                 await().until(() -> !traffic.requests().isEmpty());
                 assertThat(traffic.failures()).isEmpty();
             }

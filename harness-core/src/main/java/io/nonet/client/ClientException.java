@@ -30,10 +30,7 @@ public abstract sealed class ClientException extends RuntimeException
     }
 
     /** Whether the agent answered, but without {@linkplain UnexpectedAnswerException#missingFields fields} that Nonet needs. */
-    public final boolean isIncompleteAnswer() {
-        return this instanceof UnexpectedAnswerException unexpected
-                && !unexpected.missingFields().isEmpty();
-    }
+public boolean isIncompleteAnswer() { return false; }
 
     /** Throws this exception if it {@link #isIncompleteAnswer}. For code that passes over failed calls: asking again does not help then. */
     public final void throwIfIncompleteAnswer() {

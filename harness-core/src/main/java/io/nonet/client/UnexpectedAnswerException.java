@@ -42,4 +42,7 @@ public final class UnexpectedAnswerException extends ClientException implements 
     public Verdict verdict() {
         return isIncompleteAnswer() ? Verdict.INCONCLUSIVE : Verdict.FAILED;
     }
+
+@Override
+public boolean isIncompleteAnswer() { return missingFields.length > 0; }
 }

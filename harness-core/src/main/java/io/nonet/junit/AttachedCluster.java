@@ -8,7 +8,7 @@ import io.nonet.cluster.MachineException;
 import io.nonet.cluster.internal.Owner;
 import io.nonet.cluster.internal.ProvisionedCluster;
 import io.nonet.cluster.internal.SoleUse;
-import io.nonet.junit.ClusterReset.StateNotRestoredException;
+import io.nonet.junit.StateNotRestoredException;
 import io.nonet.junit.internal.ClusterRequest;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Timeline;

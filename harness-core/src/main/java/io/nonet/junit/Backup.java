@@ -1,5 +1,6 @@
 package io.nonet.junit;
 
+import io.nonet.junit.internal.FailureWords;
 import io.nonet.cluster.internal.ClusterSnapshots;
 import io.nonet.cluster.internal.VaultStorage;
 import io.nonet.cluster.internal.RunningCluster;
@@ -68,7 +69,7 @@ final class Backup {
                 | EnvironmentUnusableException e) {
             throw new EnvironmentUnusableException(
                     "Cannot save the data of cluster " + cluster.name() + " before its reset, so nothing was deleted: "
-                            + Story.reason(e),
+                            + FailureWords.reason(e),
                     "Check it with nonet status --name " + cluster.name() + ", or use a new cluster.",
                     e);
         }
@@ -82,7 +83,7 @@ final class Backup {
     /** Waits for leaders: the reset may just have started the servers. */
     private boolean holdsSomething() {
         return Waiting.await("an answer of the leaders")
-                .atMost(RunningCluster.of(cluster).systems().withSlack(ClusterReset.LIMIT))
+                .atMost(RunningCluster.of(cluster).systems().withSlack(LaunchState.RESET_LIMIT))
                 .ignoreExceptionsMatching(e -> e instanceof ClientException call && !call.isIncompleteAnswer())
                 .until(
                         () -> (cluster.topology().hasNomad() && inNomad())
@@ -117,6 +118,6 @@ final class Backup {
                         .anyMatch(service -> !service.serviceId().equals(VaultServer.SERVICE_ID))
                 || consul.catalog().nodes().size() > cluster.topology().nodes().size()
                 || !consul.sessions().list().isEmpty()
-                || !consul.kv().keys("").stream().allMatch(ClusterReset.READINESS_KEY::equals);
+                || !consul.kv().keys("").stream().allMatch(LaunchState.READINESS_KEY::equals);
     }
 }

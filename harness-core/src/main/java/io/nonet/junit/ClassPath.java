@@ -1,5 +1,7 @@
 package io.nonet.junit;
 
+import io.nonet.junit.internal.TestFailure;
+import io.nonet.junit.internal.FailureWords;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.Parallel;
@@ -109,7 +111,7 @@ final class ClassPath {
             return work.get();
         } catch (RuntimeException | LinkageError e) {
             Optional<Throwable> link =
-                    TestRun.withCauses(e).filter(LinkageError.class::isInstance).findFirst();
+                    TestFailure.withCauses(e).filter(LinkageError.class::isInstance).findFirst();
             if (link.isPresent() && !(e instanceof EnvironmentUnusableException)) {
                 throw mismatch(link.get(), ClassPath.class.getClassLoader());
             }
@@ -127,7 +129,7 @@ final class ClassPath {
         String found = missing.find() ? jarOfPackage(loader, missing.group(1).replace('.', '/')) : "the class path";
         return new EnvironmentUnusableException(
                 "The libraries of the tests do not fit each other: " + caller + " needs "
-                        + Story.reason(error).lines().findFirst().orElseThrow() + ", which " + found + " lacks.",
+                        + FailureWords.reason(error).lines().findFirst().orElseThrow() + ", which " + found + " lacks.",
                 "In your build, choose the versions that " + caller
                         + " depends on, or an older one of that; a BOM may have pinned them.");
     }

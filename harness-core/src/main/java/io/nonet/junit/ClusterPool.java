@@ -12,7 +12,7 @@ import io.nonet.cluster.internal.Provisioner;
 import io.nonet.cluster.internal.ShutdownHook;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.docker.internal.DockerProvisioner;
-import io.nonet.junit.ClusterReset.StateNotRestoredException;
+import io.nonet.junit.StateNotRestoredException;
 import io.nonet.junit.internal.ClusterRequest;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Timeline;
@@ -145,7 +145,7 @@ final class ClusterPool implements AutoCloseable {
             new Story(run.timeline()).warn(cluster.turns.deadlock(run.name()) + " So it gets a cluster of its own.");
         }
         Cluster launched = launch(request, run);
-        ClusterReset.deleteReadinessKey(launched);
+        LaunchState.deleteReadinessKey(launched);
         String fresh = launched.name();
         run.use(launcher().attach(fresh, run.timeline()), () -> keepOrRemove(fresh, run.keep()));
     }

@@ -1,5 +1,6 @@
 package io.nonet.junit;
 
+import io.nonet.junit.internal.NotPassed;
 import io.nonet.observe.Verdict;
 import java.time.Duration;
 import java.util.HashMap;

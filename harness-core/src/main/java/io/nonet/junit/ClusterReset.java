@@ -13,9 +13,7 @@ import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.cluster.internal.egress.RefusedCalls;
-import io.nonet.observe.Judged;
 import io.nonet.observe.Observation;
-import io.nonet.observe.Verdict;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
@@ -31,7 +29,6 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 import org.awaitility.core.ConditionTimeoutException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Resets a cluster to its state after the launch:
@@ -53,8 +50,6 @@ import org.jspecify.annotations.Nullable;
  * Docker engines stay, and so do active faults.
  */
 final class ClusterReset {
-    /** The slowest case: autopilot gives a removed server its vote back after it was healthy for 10 s, and may notice that 12 s late. */
-    static final Duration LIMIT = Duration.ofMinutes(1);
     /** The time that the readiness check gets even if the limit is used up. */
     private static final Duration SHORTEST_WAIT = Duration.ofSeconds(5);
 
@@ -62,9 +57,6 @@ final class ClusterReset {
     private static final Duration POLL = Duration.ofMillis(50);
     /** A reset that takes longer logs what it is waiting for. */
     private static final Duration LOG_AFTER = Duration.ofSeconds(15);
-
-    /** The readiness check writes it. */
-    static final String READINESS_KEY = "nonet/ready";
 
     private static final Duration COMMAND_LIMIT = Duration.ofSeconds(10);
     private final Cluster cluster;
@@ -122,14 +114,14 @@ final class ClusterReset {
             if (!changed.isEmpty()) {
                 return changed;
             }
-            Duration left = LIMIT.minus(cluster.timeline().since(start));
+            Duration left = LaunchState.RESET_LIMIT.minus(cluster.timeline().since(start));
             try (FastVoterPromotion quick = new FastVoterPromotion(cluster)) {
                 // After the restore of Consul's store, which has the setting that this changes.
                 launch.ifPresent(_ -> quick.begin());
                 RunningCluster.of(cluster).readiness().check().recover(left.compareTo(SHORTEST_WAIT) < 0 ? SHORTEST_WAIT : left);
             }
             removeLateEvaluations(removed);
-            deleteReadinessKey(cluster);
+            LaunchState.deleteReadinessKey(cluster);
             changed = launch.map(state -> state.listings().restore(cluster)).orElse(List.of());
             if (!changed.isEmpty()) {
                 return changed;
@@ -155,17 +147,10 @@ final class ClusterReset {
         }
         Waiting.await("Nomad's last evaluations")
                 .pollInterval(POLL)
-                .atMost(LIMIT)
+                .atMost(LaunchState.RESET_LIMIT)
                 .until(() -> cluster.timeline().since(removed).compareTo(LATE_EVALUATIONS) > 0);
         if (!cluster.nomad().inNamespace("*").evaluations().list().isEmpty()) {
             awaitRemoval();
-        }
-    }
-
-    /** The readiness check writes a key, which no test expects. */
-    static void deleteReadinessKey(Cluster cluster) {
-        if (cluster.topology().hasConsul()) {
-            cluster.consul().kv().delete(READINESS_KEY);
         }
     }
 
@@ -183,11 +168,11 @@ final class ClusterReset {
             return;
         }
         try {
-            RunningCluster.of(cluster).readiness().check().despiteDrains().recover(LIMIT);
+            RunningCluster.of(cluster).readiness().check().despiteDrains().recover(LaunchState.RESET_LIMIT);
         } catch (NotReadyException e) {
             throw notInTime(e.problems());
         }
-        deleteReadinessKey(cluster);
+        LaunchState.deleteReadinessKey(cluster);
         recordAgents();
     }
 
@@ -224,7 +209,7 @@ final class ClusterReset {
         ConditionFactory wait =
                 Waiting.await("clean state of cluster " + cluster.name()).pollInterval(POLL);
         try {
-            wait.atMost(LIMIT).until(this::removeLeftovers);
+            wait.atMost(LaunchState.RESET_LIMIT).until(this::removeLeftovers);
         } catch (ConditionTimeoutException e) {
             Duration slack = RunningCluster.of(cluster).systems().withSlack(Duration.ZERO);
             if (slack.isZero()) {
@@ -284,29 +269,7 @@ final class ClusterReset {
         return new StateNotRestoredException(
                 cluster.name(),
                 "could not be restored within "
-                        + RunningCluster.of(cluster).systems().withSlack(LIMIT).toSeconds() + " s:\n  - "
+                        + RunningCluster.of(cluster).systems().withSlack(LaunchState.RESET_LIMIT).toSeconds() + " s:\n  - "
                         + String.join("\n  - ", problems));
-    }
-
-    /** The cluster could not be reset, which says nothing about the test. The message says why, and what to do. */
-    static final class StateNotRestoredException extends RuntimeException implements Judged {
-        private static final long serialVersionUID = 1L;
-
-        StateNotRestoredException(String cluster, String problem) {
-            this(cluster, problem, null);
-        }
-
-        StateNotRestoredException(String cluster, String problem, @Nullable Throwable cause) {
-            super(
-                    "The state of cluster " + cluster + " " + problem
-                            + "\n  What to do: If you launched the cluster yourself, run nonet heal --name " + cluster
-                            + ", and try again. If that does not help, launch a second one with another --name.",
-                    cause);
-        }
-
-        @Override
-        public Verdict verdict() {
-            return Verdict.INCONCLUSIVE;
-        }
     }
 }

@@ -1,5 +1,6 @@
 package io.nonet.junit;
 
+import io.nonet.junit.internal.NotPassed;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.ClusterLauncher;
 import io.nonet.cluster.Keep;
@@ -110,7 +111,7 @@ public final class ClusterRun implements AutoCloseable {
     public Cluster borrow() {
         boolean isNew = !clusters.hasRunning(request);
         String what = isNew ? "wait until a new cluster is ready" : "wait until the cluster is reset";
-        Duration limit = isNew ? ClusterLauncher.DEFAULT_LIMIT : ClusterReset.LIMIT;
+        Duration limit = isNew ? ClusterLauncher.DEFAULT_LIMIT : LaunchState.RESET_LIMIT;
         new Story(timeline()).await(what, limit, () -> clusters.lend(request, run));
         return run.cluster();
     }

@@ -87,7 +87,7 @@ final class FastVoterPromotion implements AutoCloseable {
         try {
             undo.values().forEach(ApiRequest::send);
         } catch (ClientException e) {
-            throw new ClusterReset.StateNotRestoredException(
+            throw new StateNotRestoredException(
                     cluster.name(), "could not be restored: " + e.getMessage(), e);
         }
     }

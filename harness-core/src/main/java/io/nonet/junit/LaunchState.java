@@ -1,5 +1,6 @@
 package io.nonet.junit;
 
+import java.time.Duration;
 import io.nonet.client.ClientException;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.NodeReset;
@@ -19,10 +20,18 @@ record LaunchState(
         Optional<ConsulSnapshot> consul,
         NodeReset nodes,
         VolumeReset volumes) {
+    /** The readiness check writes it. */
+    static final String READINESS_KEY = "nonet/ready";
+
+
+    /** The slowest case: autopilot gives a removed server its vote back after it was healthy for 10 s, and may notice that 12 s late. */
+    static final Duration RESET_LIMIT = Duration.ofMinutes(1);
+
+
     /** A busy host may cause an election at any time, so it tries again. */
     static LaunchState of(Cluster cluster) {
         return Waiting.await("the state of the new cluster " + cluster.name())
-                .atMost(ClusterReset.LIMIT)
+                .atMost(RESET_LIMIT)
                 .ignoreExceptionsMatching(e -> e instanceof ClientException call && !call.isIncompleteAnswer())
                 .until(() -> read(cluster), _ -> true);
     }
@@ -30,7 +39,7 @@ record LaunchState(
     private static LaunchState read(Cluster cluster) {
         Supplier<NodeReset> nodes = Parallel.begin(() -> NodeReset.ofNew(cluster));
         Supplier<VolumeReset> volumes = Parallel.begin(() -> VolumeReset.ofNew(cluster));
-        ClusterReset.deleteReadinessKey(cluster);
+        deleteReadinessKey(cluster);
         Supplier<Optional<ConsulSnapshot>> consul = Parallel.begin(
                 () -> cluster.topology().hasConsul() ? Optional.of(ConsulSnapshot.of(cluster)) : Optional.empty());
         return new LaunchState(cluster.topology(), AgentListings.of(cluster), consul.get(), nodes.get(), volumes.get());
@@ -50,5 +59,12 @@ record LaunchState(
             volumes.run(cluster);
         }));
         return changed;
+    }
+
+    /** The readiness check writes a key, which no test expects. */
+    static void deleteReadinessKey(Cluster cluster) {
+        if (cluster.topology().hasConsul()) {
+            cluster.consul().kv().delete(READINESS_KEY);
+        }
     }
 }

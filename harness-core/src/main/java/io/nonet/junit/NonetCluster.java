@@ -1,5 +1,8 @@
 package io.nonet.junit;
 
+import io.nonet.junit.internal.NotPassed;
+import io.nonet.junit.internal.SeenTests;
+import io.nonet.junit.internal.TestFailure;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.Cluster;

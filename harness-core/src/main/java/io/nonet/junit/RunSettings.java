@@ -140,7 +140,7 @@ record RunSettings(
 
     private String gradleCommand() {
         boolean hasWrapper = Files.exists(
-                TestProvider.projectOf(Path.of("").toAbsolutePath()).resolve("gradlew"));
+                ProjectFolder.projectOf(Path.of("").toAbsolutePath()).resolve("gradlew"));
         return (hasWrapper ? "./gradlew " : "gradle ") + ShellWord.of(properties.getProperty(GRADLE_TASK, "test"))
                 + " --rerun --tests {test}";
     }

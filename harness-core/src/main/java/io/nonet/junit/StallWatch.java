@@ -1,5 +1,7 @@
 package io.nonet.junit;
 
+import io.nonet.junit.internal.TestFailure;
+import io.nonet.junit.internal.FailureWords;
 import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.client.ClientException;
 import io.nonet.cluster.Cluster;
@@ -37,7 +39,7 @@ final class StallWatch {
         boolean hidesViolation = Stream.of(failure.getSuppressed())
                 .anyMatch(later -> later instanceof AssertionError && !isOfTiming(later));
         if (isOfTiming(failure) && !hidesViolation) {
-            return new StalledConnectionError(Story.reason(failure), failure);
+            return new StalledConnectionError(FailureWords.reason(failure), failure);
         }
         if (!isScenario) {
             new Story(cluster.timeline()).warn(StalledConnectionError.DOUBT);

@@ -1,5 +1,6 @@
 package io.nonet.junit;
 
+import io.nonet.junit.internal.FailureWords;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.internal.TimingError;
@@ -12,12 +13,8 @@ import io.nonet.observe.Timeline;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
-import org.awaitility.core.TerminalFailureException;
 
 /**
  * Runs a scenario as steps, checks and measurements, and records each of them on the run's timeline.
@@ -36,24 +33,6 @@ public final class Story {
     /** A story that records on this timeline. */
     public Story(Timeline timeline) {
         this.timeline = requireNonNull(timeline, "timeline");
-    }
-
-    /** The reason for a failure, in words. For a time-out: what was awaited, for how long, and the last value. */
-    public static String reason(Throwable failure) {
-        String message = failure.getMessage();
-        if (message == null || message.isBlank()) {
-            return failure.getClass().getName();
-        }
-        if (failure instanceof TimeoutException) {
-            // JUnit's @Timeout keeps what its interrupt has caused.
-            return Stream.of(failure.getSuppressed())
-                    .filter(TerminalFailureException.class::isInstance)
-                    .map(wait -> ": " + wait.getMessage())
-                    .collect(Collectors.joining("", message.strip(), ""));
-        }
-        return failure instanceof ConditionTimeoutException timeout
-                ? AwaitilityMessage.reworded(timeout).orElseGet(message::strip)
-                : message.strip();
     }
 
     /**
@@ -105,7 +84,7 @@ public final class Story {
     }
 
     private <T> T run(Step started, Supplier<T> action) {
-        return timeline.run(started, action, Story::reason);
+        return timeline.run(started, action, FailureWords::reason);
     }
 
     private static Supplier<Boolean> withResult(Runnable action) {
@@ -134,7 +113,7 @@ public final class Story {
         try {
             expectation.run();
         } catch (RuntimeException | AssertionError e) {
-            recordCheck(id, name, Optional.of(reason(e)));
+            recordCheck(id, name, Optional.of(FailureWords.reason(e)));
             throw e;
         }
         recordCheck(id, name, Optional.empty());

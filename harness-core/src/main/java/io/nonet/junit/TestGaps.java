@@ -1,5 +1,6 @@
 package io.nonet.junit;
 
+import io.nonet.junit.internal.NotPassed;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.Verdict;

@@ -7,9 +7,7 @@ import io.nonet.cluster.internal.Provisioner;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.function.Supplier;
@@ -24,17 +22,16 @@ import org.slf4j.LoggerFactory;
  */
 record TestProvider(Path folder, Supplier<Provisioner> connect) {
     private static final Logger LOG = LoggerFactory.getLogger(TestProvider.class);
-    private static final List<String> BUILD_FILES = List.of("pom.xml", "settings.gradle", "settings.gradle.kts");
 
     /** @param running the name of the running cluster; empty to launch some */
     static TestProvider choose(
             RunSettings settings, Optional<String> running, Path here, Map<String, String> environment, Clock clock) {
         Path usual = settings.workingDirectory();
-        Path project = projectOf(here);
+        Path project = ProjectFolder.projectOf(here);
         places().forEach(place -> place.catchUp(project, environment, clock, LOG::warn));
         if (running.isPresent()) {
             String name = running.get();
-            Optional<Path> ofDroplets = Stream.concat(upwards(usual), upwards(here))
+            Optional<Path> ofDroplets = Stream.concat(ProjectFolder.upwards(usual), ProjectFolder.upwards(here))
                     .filter(folder -> Files.exists(
                             ClusterDirectory.of(folder, name).path().resolve("droplets.json")))
                     .findFirst();
@@ -58,24 +55,6 @@ record TestProvider(Path folder, Supplier<Provisioner> connect) {
                                 .findFirst()
                                 .orElseThrow(() -> withoutAdapter("nonet.on asks for DigitalOcean"))))
                 .orElse(new TestProvider(usual, settings::docker));
-    }
-
-    /** The top folder of the build, which all its modules share, and which no {@code mvn clean} empties. */
-    static Path projectOf(Path here) {
-        Path project = here;
-        for (Path folder : upwards(here).toList()) {
-            if (BUILD_FILES.stream().map(folder::resolve).anyMatch(Files::exists)) {
-                project = folder;
-            }
-            if (Files.exists(folder.resolve(".git"))) {
-                break;
-            }
-        }
-        return project;
-    }
-
-    private static Stream<Path> upwards(Path folder) {
-        return Stream.iterate(folder, Objects::nonNull, Path::getParent);
     }
 
     private static Stream<ClusterPlace> places() {

@@ -1,5 +1,8 @@
 package io.nonet.junit;
 
+import io.nonet.junit.internal.NotPassed;
+import io.nonet.junit.internal.TestFailure;
+import io.nonet.junit.internal.FailureWords;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.client.ClientException;
@@ -15,13 +18,11 @@ import io.nonet.observe.Observation.RunFinished;
 import io.nonet.observe.RunFolder;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.Verdict;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -32,12 +33,8 @@ import org.slf4j.LoggerFactory;
 
 /** The recorded run of one JUnit test: its timeline, the cluster that it has borrowed, and the logs and state that are saved if it fails. */
 final class TestRun implements LaunchFailure {
-    /** Causes may form a cycle. */
-    private static final int MOST_CAUSES = 10;
 
     private static final Logger LOG = LoggerFactory.getLogger(TestRun.class);
-
-    static final String INTERRUPTED = "interrupted";
 
     private final RunRecord record;
     private final Keep keepPolicy;
@@ -206,7 +203,7 @@ final class TestRun implements LaunchFailure {
                 .forEach(other -> LOG.warn(
                         "{} has failed, too: {}{}",
                         other.test(),
-                        timeline().redaction().apply(Story.reason(other.thrown())),
+                        timeline().redaction().apply(FailureWords.reason(other.thrown())),
                         summaryOf(other.thrown())));
         if (!failures.stream().allMatch(TestFailure::isAborted)) {
             TestLog.showPage(folder());
@@ -285,7 +282,7 @@ final class TestRun implements LaunchFailure {
             // The cluster must still be removed.
             LOG.warn("Cannot record what was known at the interrupt", e);
         }
-        record.finish(Verdict.INCONCLUSIVE, INTERRUPTED);
+        record.finish(Verdict.INCONCLUSIVE, TestFailure.INTERRUPTED);
     }
 
     private void recordEnd(@Nullable Throwable failure) {
@@ -333,22 +330,15 @@ final class TestRun implements LaunchFailure {
         if (failure == null) {
             return new RunFinished(Verdict.PASSED, RunFinished.EVERY_CHECK_HELD);
         }
-        Optional<Throwable> incomplete = withCauses(failure)
+        Optional<Throwable> incomplete = TestFailure.withCauses(failure)
                 .filter(e -> e instanceof ClientException call && call.isIncompleteAnswer())
                 .findFirst();
         if (incomplete.isPresent()) {
-            return new RunFinished(Verdict.INCONCLUSIVE, Story.reason(incomplete.get()));
+            return new RunFinished(Verdict.INCONCLUSIVE, FailureWords.reason(incomplete.get()));
         }
         Verdict verdict = TestFailure.isAbort(failure)
                 ? Verdict.INCONCLUSIVE
                 : failure instanceof Judged judged ? judged.verdict() : Verdict.FAILED;
-        return new RunFinished(verdict, Story.reason(failure));
-    }
-
-    /** An exception, those it suppressed, and their causes. The failure of another thread comes wrapped, often when that is closed. */
-    static Stream<Throwable> withCauses(Throwable failure) {
-        return Stream.concat(Stream.of(failure), Arrays.stream(failure.getSuppressed()))
-                .flatMap(first -> Stream.iterate(first, Objects::nonNull, Throwable::getCause)
-                        .limit(MOST_CAUSES));
+        return new RunFinished(verdict, FailureWords.reason(failure));
     }
 }

@@ -1,5 +1,6 @@
 package io.nonet.junit;
 
+import io.nonet.junit.internal.TestFailure;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.cluster.EnvironmentUnusableException;

@@ -1,5 +1,8 @@
 package io.nonet.junit;
 
+import java.util.Objects;
+import io.nonet.junit.internal.TestAnnotations;
+import io.nonet.junit.internal.TestFailure;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.EnvironmentUnusableException;
@@ -34,11 +37,11 @@ final class TestSessions {
     /** This stands in place of a method's name. */
     private static final String OF_THE_CLASS = "beforeAll";
 
-    private static final Namespace NAMESPACE = Namespace.create(NonetExtension.class);
+    private static final Namespace NAMESPACE = Namespace.create(TestSessions.class);
     /** Random seeds are below this limit, so that they are easy to type. */
     private static final int SEED_LIMIT = 1_000_000;
 
-    /** What tests without {@link NonetTest} need. */
+    /** What tests without {@code @NonetTest} need. */
     private final ClusterRequest defaultRequest;
 
     /** JUnit's ids of those that have a run. A test's store is closed when JUnit tells its outcome. */
@@ -207,12 +210,11 @@ final class TestSessions {
 
     private ClusterRequest request(ExtensionContext context, RunSettings settings) {
         Class<?> test = context.getRequiredTestClass();
-        Optional<NonetTest> annotation = annotation(context);
+        Optional<TestAnnotations.Asked> asked = TestAnnotations.installed().asked(test, classesAround(context));
         ClusterRequest request =
-                annotation.map(found -> ClusterRequest.of(test, found)).orElse(defaultRequest);
+                asked.map(TestAnnotations.Asked::request).orElse(defaultRequest);
         Set<Agent> chosen = EnumSet.noneOf(Agent.class);
-        annotation.filter(found -> !found.consul().isEmpty()).ifPresent(found -> chosen.add(Agent.CONSUL));
-        annotation.filter(found -> !found.nomad().isEmpty()).ifPresent(found -> chosen.add(Agent.NOMAD));
+        asked.ifPresent(found -> chosen.addAll(found.chosen()));
         // The command nonet scenario run has applied its topology file and its options already.
         Topology given =
                 JunitStores.ofSession(context, Namespace.create(Topology.class)).get(test, Topology.class);
@@ -231,15 +233,14 @@ final class TestSessions {
                         : Stream.concat(
                                         request.needs().stream(),
                                         context.getTestMethod().stream()
-                                                .flatMap(method -> ClusterRequest.needs(method).stream()))
+                                                .flatMap(method -> TestAnnotations.installed().needs(method).stream()))
                                 .toList());
     }
 
-    /** Returns the annotation of the test's class, or else of the nearest class around it. */
-    private static Optional<NonetTest> annotation(ExtensionContext context) {
-        return AnnotationSupport.findAnnotation(context.getTestClass(), NonetTest.class)
-                .or(() -> context.getParent().flatMap(TestSessions::annotation));
-    }
+/** The test's class, and then the classes around it. */
+private static List<Class<?>> classesAround(ExtensionContext context) {
+return Stream.iterate(context, Objects::nonNull, inner -> inner.getParent().orElse(null)).<Class<?>>flatMap(around -> around.getTestClass().stream()).toList();
+}
 
     /** The context of a test's class. It need not be the parent: there may be a test template in between. */
     private static ExtensionContext classContext(ExtensionContext test) {

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.support.internal.FileErrors;
-import io.nonet.observe.internal.OwnerOnly;
-import io.nonet.observe.internal.RunFileException;
+import io.nonet.observe.files.internal.OwnerOnly;
+import io.nonet.observe.files.internal.RunFileException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileAlreadyExistsException;

@@ -1,5 +1,6 @@
 package io.nonet.junit;
 
+import io.nonet.junit.internal.FailureWords;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -113,7 +114,7 @@ class StoryTest {
 
     @Test
     void aTimeOutInUnknownWordsKeepsThem() {
-        assertThat(Story.reason(new ConditionTimeoutException("Gave up on 'rain'\n")))
+        assertThat(FailureWords.reason(new ConditionTimeoutException("Gave up on 'rain'\n")))
                 .isEqualTo("Gave up on 'rain'");
     }
 
@@ -242,7 +243,7 @@ class StoryTest {
     }
 
     private static String reasonOf(ThrowingCallable wait) {
-        return Story.reason(catchThrowableOfType(ConditionTimeoutException.class, wait));
+        return FailureWords.reason(catchThrowableOfType(ConditionTimeoutException.class, wait));
     }
 
     private List<TimedObservation<Check>> failedChecks() {

@@ -2,7 +2,7 @@ package io.nonet.reports;
 
 import io.nonet.observe.internal.OutputFile;
 import io.nonet.observe.internal.OutputFormat;
-import io.nonet.observe.internal.RunFileException;
+import io.nonet.observe.files.internal.RunFileException;
 import io.nonet.observe.internal.SummaryFile;
 import io.nonet.reports.internal.KnownRuns;
 import io.nonet.reports.internal.html.IndexView;

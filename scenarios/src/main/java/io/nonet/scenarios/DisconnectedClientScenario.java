@@ -15,7 +15,7 @@ import io.nonet.scenarios.internal.Replacement;
 import io.nonet.scenarios.internal.Safety;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.scenarios.workload.internal.MachineProcess;
+import io.nonet.jobs.internal.steps.MachineProcess;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.versions.internal.VersionFacts;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package io.nonet.scenarios;
 
+import io.nonet.jobs.internal.running.JobWaits;
 import io.nonet.cluster.internal.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,8 +22,7 @@ import io.nonet.scenarios.internal.Safety;
 import io.nonet.scenarios.internal.WriteTraffic;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.scenarios.workload.WorkloadSteps;
-import io.nonet.scenarios.workload.internal.MachineProcess;
+import io.nonet.jobs.internal.steps.MachineProcess;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
@@ -95,7 +95,7 @@ record LostMachineScenario(Cluster cluster, Story story) implements ClusterStory
         RunningJob job = run(shipped("spread"));
         premise(
                 "a task runs on each machine",
-                await("running tasks", WorkloadSteps.GET_HEALTHY),
+                await("running tasks", JobWaits.GET_HEALTHY),
                 () -> assertThat(nodes(job)).containsExactlyInAnyOrderElementsOf(names(clients())));
         return job;
     }
@@ -116,7 +116,7 @@ record LostMachineScenario(Cluster cluster, Story story) implements ClusterStory
                     "Consul reports the machine as failed",
                     await(
                             "a failed member",
-                            WorkloadSteps.GET_HEALTHY.plus(
+                            JobWaits.GET_HEALTHY.plus(
                                     RunningCluster.of(cluster).systems().consul().timers().slack())),
                     () -> assertThat(RunningCluster.of(cluster).systems().consul().members(others.get(0)))
                             .noneMatch(member -> member.name().equals(lost.name()) && member.isAlive()));
@@ -149,7 +149,7 @@ record LostMachineScenario(Cluster cluster, Story story) implements ClusterStory
     private void checkCount(RunningJob job) {
         check(
                 "each task has one process after the machine's return",
-                Safety.within(await("running tasks", WorkloadSteps.GET_HEALTHY), () -> {
+                Safety.within(await("running tasks", JobWaits.GET_HEALTHY), () -> {
                     assertThat(nodes(job)).hasSize(COUNT);
                     assertThat(RunningCluster.of(cluster).machines().all().stream()
                                     .flatMap(machine -> MachineProcess.matching(machine, "sleep 86421").stream()))

@@ -1,5 +1,7 @@
 package io.nonet.scenarios;
 
+import io.nonet.jobs.internal.running.TrafficSender;
+import io.nonet.jobs.internal.running.JobWaits;
 import io.nonet.cluster.internal.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -19,8 +21,7 @@ import io.nonet.junit.internal.Scenario;
 import io.nonet.scenarios.internal.Safety;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.scenarios.workload.ServiceTraffic;
-import io.nonet.scenarios.workload.WorkloadSteps;
+import io.nonet.jobs.internal.steps.WorkloadSteps;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.internal.TokenNames;
@@ -61,7 +62,7 @@ record RevokedTokenScenario(Cluster cluster, Story story) implements ClusterStor
         step("run a job with it", () -> deployer.jobs().run(spec));
         premise(
                 "the job runs",
-                await("running tasks", WorkloadSteps.GET_HEALTHY),
+                await("running tasks", JobWaits.GET_HEALTHY),
                 () -> assertThat(running(spec)).hasSize(COUNT));
         List<String> before = running(spec);
 
@@ -90,18 +91,18 @@ record RevokedTokenScenario(Cluster cluster, Story story) implements ClusterStor
         RunningJob running = run(old);
         premise(
                 "the first service is healthy",
-                await("healthy instances", WorkloadSteps.GET_HEALTHY),
+                await("healthy instances", JobWaits.GET_HEALTHY),
                 () -> assertThat(running.healthy()).hasSize(2));
         List<String> before = running(old);
 
-        try (var traffic = ServiceTraffic.discovering(cluster, old.id())) {
+        try (var traffic = TrafficSender.discovering(cluster, old.id())) {
             revokeClientsTokens();
             long revoked = now();
             JobSpec fresh = webServers("new");
             run(fresh);
             check(
                     "the tasks of a new job start",
-                    await("running tasks", WorkloadSteps.GET_HEALTHY),
+                    await("running tasks", JobWaits.GET_HEALTHY),
                     () -> assertThat(running(fresh)).hasSize(2));
             check(
                     "their clients log that Consul refuses them",
@@ -128,7 +129,7 @@ record RevokedTokenScenario(Cluster cluster, Story story) implements ClusterStor
             step("create the tokens again", RunningCluster.of(cluster).systems().consul()::restoreTokens);
             check(
                     "the new service appears in Consul",
-                    await("registered instances", WorkloadSteps.GET_HEALTHY),
+                    await("registered instances", JobWaits.GET_HEALTHY),
                     () -> assertThat(cluster.consul().health().passing(fresh.id()))
                             .hasSize(2));
         }

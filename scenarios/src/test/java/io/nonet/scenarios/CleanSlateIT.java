@@ -1,5 +1,6 @@
 package io.nonet.scenarios;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.Chaos;

@@ -1,5 +1,7 @@
 package io.nonet.scenarios;
 
+import io.nonet.jobs.internal.parse.JobParser;
+import io.nonet.cluster.internal.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
@@ -264,7 +266,7 @@ class ExplainedFailureIT {
                       }
                     }
                     """.formatted(job, namespace, more, script, memory);
-            cluster.nomad().inNamespace(namespace).jobs().run(new JobFile(job + ".nomad.hcl", hcl).parse(cluster));
+            cluster.nomad().inNamespace(namespace).jobs().run(JobParser.of(new JobFile(job + ".nomad.hcl", hcl)).parse(cluster));
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.nonet.scenarios;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;

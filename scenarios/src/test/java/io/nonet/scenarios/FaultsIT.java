@@ -1,5 +1,6 @@
 package io.nonet.scenarios;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static io.nonet.observe.Observation.Fault.ENDED_EARLY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

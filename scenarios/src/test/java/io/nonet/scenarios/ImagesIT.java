@@ -1,5 +1,7 @@
 package io.nonet.scenarios;
 
+import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.jobs.internal.prepare.JobPreparation;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -16,10 +18,9 @@ import io.nonet.jobs.internal.image.ClusterImages;
 import io.nonet.junit.NonetExtension;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.scenarios.workload.PlannedJob;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.scenarios.workload.StartWatch;
+import io.nonet.jobs.internal.running.StartWatch;
 import io.nonet.topology.Layout;
 import io.nonet.topology.Topology;
 import java.io.IOException;
@@ -241,7 +242,7 @@ class ImagesIT {
 
         for (String reference : List.of(image, name)) {
             RunningJob job = RunningJob.run(
-                    cluster, PlannedJob.plan(cluster, job(reference, "")).spec());
+                    cluster, new JobPreparation(cluster).prepare(job(reference, "")).spec());
 
             Polling.await("the end of the task", LIMIT)
                     .until(
@@ -261,7 +262,7 @@ class ImagesIT {
                 }
                 """);
         StartWatch watch = new StartWatch(
-                RunningJob.run(cluster, PlannedJob.plan(cluster, file).spec()), words -> {});
+                RunningJob.run(cluster, new JobPreparation(cluster).prepare(file).spec()), words -> {});
 
         assertThatThrownBy(() -> Polling.await("a failed pull", LIMIT).until(() -> {
                     watch.look();

@@ -1,5 +1,6 @@
 package io.nonet.scenarios;
 
+import io.nonet.jobs.internal.parse.JobParser;
 import static io.nonet.scenarios.ShellJob.SLEEP;
 import static io.nonet.scenarios.workload.Polling.SOON;
 import static io.nonet.scenarios.workload.Polling.await;
@@ -74,7 +75,7 @@ class InsideJobsIT {
                 .replace(
                         "command = \"/bin/sh\"",
                         "image = \"nonet/shell:1\"\ninteractive = true\nentrypoint = [\"/usr/bin/dash\"]");
-        RunningJob job = RunningJob.run(cluster, new JobFile("boxed.nomad.hcl", text).parse(cluster));
+        RunningJob job = RunningJob.run(cluster, JobParser.of(new JobFile("boxed.nomad.hcl", text)).parse(cluster));
 
         await("its output", SOON).until(job::logs, "out\n"::equals);
         assertThat(job.file("local/note")).isEqualTo("one\n");

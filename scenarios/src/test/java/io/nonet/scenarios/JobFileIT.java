@@ -1,5 +1,7 @@
 package io.nonet.scenarios;
 
+import io.nonet.jobs.internal.parse.JobParser;
+import io.nonet.cluster.internal.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -55,12 +57,12 @@ class JobFileIT {
                 .withVariableFile(variables)
                 .withVariable("command", "it's = \"$HOME\"\nä");
 
-        JobSpec spec = file.parse(cluster);
+        JobSpec spec = JobParser.of(file).parse(cluster);
 
         assertThat(spec.json().at("/TaskGroups/0/Count").asInt()).isEqualTo(7);
         assertThat(spec.json().at("/TaskGroups/0/Tasks/0/Config/command").asText())
                 .isEqualTo("it's = \"$HOME\"\nä");
-        assertThatThrownBy(() -> file.withVariable("comand", "x").parse(cluster))
+        assertThatThrownBy(() -> JobParser.of(file.withVariable("comand", "x")).parse(cluster))
                 .isInstanceOf(JobFileException.class)
                 .hasMessageContaining("\"comand\"");
     }
@@ -71,7 +73,7 @@ class JobFileIT {
         Path variables = Files.writeString(folder.resolve("more.hcl"), "command = \"sleep\"");
         JobFile file = JobFile.read(Files.writeString(folder.resolve("my shop.nomad"), JOB));
 
-        assertThatThrownBy(() -> file.parse(cluster))
+        assertThatThrownBy(() -> JobParser.of(file).parse(cluster))
                 .isInstanceOf(JobFileException.class)
                 .hasMessageStartingWith(file.name() + ": ")
                 .hasMessageContaining("Unset variable \"count\"");
@@ -143,8 +145,8 @@ class JobFileIT {
                   }
                 }
                 """.formatted(expression));
-        return JobFile.read(file)
-                .withVariable("dir", "conf")
+        return JobParser.of(JobFile.read(file)
+                .withVariable("dir", "conf"))
                 .parse(cluster)
                 .json()
                 .at("/Meta/value")

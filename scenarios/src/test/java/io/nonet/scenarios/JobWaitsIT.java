@@ -1,5 +1,6 @@
 package io.nonet.scenarios;
 
+import io.nonet.jobs.internal.running.SubmittedJob;
 import static io.nonet.scenarios.ShellJob.ONCE;
 import static io.nonet.scenarios.ShellJob.SLEEP;
 import static io.nonet.scenarios.assertions.NonetAssertions.assertThat;
@@ -18,7 +19,6 @@ import io.nonet.cluster.Cluster;
 import io.nonet.junit.NonetExtension;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.scenarios.workload.SubmittedJobs;
 import io.nonet.scenarios.workload.TaskEndedException;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
@@ -170,7 +170,7 @@ class JobWaitsIT {
 
         void check(List<String> expected) {
             RunningJob submitted = RunningJob.run(cluster, first.file());
-            RunningJob before = SubmittedJobs.model(submitted).isParent() ? submitted.dispatch() : submitted;
+            RunningJob before = SubmittedJob.of(submitted).model().isParent() ? submitted.dispatch() : submitted;
             awaitEnd(before);
             RunningJob job = apply(before, submitted);
             String[] count = expected.get(2).split(" ", 2);

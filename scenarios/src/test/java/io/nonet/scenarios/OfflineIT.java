@@ -1,5 +1,7 @@
 package io.nonet.scenarios;
 
+import io.nonet.jobs.internal.parse.JobParser;
+import io.nonet.cluster.internal.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.internal.ProgramImage;
@@ -82,7 +84,7 @@ class OfflineIT {
         String url = "http://" + address + ":" + PORT + "/" + word;
         String curl = "driver = \"docker\"\nconfig {\nimage = \"" + IMAGE
                 + "\"\ncommand = \"/usr/bin/curl\"\nargs = [\"-m9\", \"" + url + "-%s\"]\n}";
-        JobSpec spec = new JobFile(
+        JobSpec spec = JobParser.of(new JobFile(
                         "call.nomad", """
                 job "%s" {
                   type        = "sysbatch"
@@ -119,7 +121,7 @@ class OfflineIT {
                     }
                   }
                 }
-                """.formatted(word, url, curl.formatted("docker"), curl.formatted("bridge")))
+                """.formatted(word, url, curl.formatted("docker"), curl.formatted("bridge"))))
                 .parse(cluster);
         // Without a plan, as with nomad job run: the clients have the image that a bridge needs.
         RunningJob job = RunningJob.run(cluster, spec);

@@ -1,5 +1,8 @@
 package io.nonet.scenarios;
 
+import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.jobs.internal.prepare.JobPreparation;
+import io.nonet.docker.internal.EngineChoice;
 import static io.nonet.scenarios.assertions.NonetAssertions.assertThat;
 import static io.nonet.scenarios.workload.Polling.SOON;
 import static io.nonet.scenarios.workload.Polling.await;
@@ -8,14 +11,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Machine;
-import io.nonet.docker.internal.EngineConnection;
 import io.nonet.junit.NonetExtension;
 import io.nonet.scenarios.workload.AllocationHealth;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobNeeds;
-import io.nonet.scenarios.workload.PlannedJob;
+import io.nonet.jobs.internal.prepare.PlannedJob;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.scenarios.workload.StartWatch;
+import io.nonet.jobs.internal.running.StartWatch;
 import io.nonet.scenarios.workload.TaskEndedException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -115,7 +117,7 @@ class OwnJobsIT {
     /** The image exists only on this computer, and its tag is latest. */
     @Test
     void tasksOfTwoDriversShareABridgeNetwork(Cluster cluster) {
-        DockerClient engine = EngineConnection.open();
+        DockerClient engine = EngineChoice.open();
         loadShell(engine, RunningCluster.of(cluster).machines().of("nomad-client-0"));
         try {
             RunningJob job = RunningJob.run(cluster, job("""
@@ -272,7 +274,7 @@ class OwnJobsIT {
             batch   , parameterized { meta_required = ["unit"] }, count = 3, 3""")
     void batchJobsCompleteAsOftenAsPlanned(String type, String kind, String count, int times, Cluster cluster) {
         JobFile file = job("work", "type = \"" + type + "\"\n" + kind, count + "\n" + sleeper("exit 0"));
-        PlannedJob planned = PlannedJob.plan(cluster, file);
+        PlannedJob planned = new JobPreparation(cluster).prepare(file);
         assertThat(planned.endsByItself()).isTrue();
         assertThat(planned.count()).isEqualTo(times);
 

@@ -1,5 +1,6 @@
 package io.nonet.scenarios;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.agentfiles.internal.AgentFilesReader;
 import java.util.List;
 import static io.nonet.scenarios.workload.Polling.READY_AGAIN;

@@ -7,7 +7,7 @@ import io.nonet.chaos.ActiveFault;
 import io.nonet.chaos.Chaos;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.cluster.internal.Reconfiguration;
+import io.nonet.procedures.internal.Reconfiguration;
 import io.nonet.junit.NonetTest;
 import io.nonet.topology.Agent;
 import io.nonet.topology.ConfigurationFile;

@@ -1,5 +1,7 @@
 package io.nonet.scenarios;
 
+import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.jobs.internal.prepare.JobPreparation;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -23,7 +25,6 @@ import io.nonet.cluster.internal.Machine;
 import io.nonet.junit.NonetExtension;
 import io.nonet.observe.RunFolder;
 import io.nonet.scenarios.workload.JobFile;
-import io.nonet.scenarios.workload.PlannedJob;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.topology.Agent;
@@ -295,7 +296,7 @@ class ShapedClusterIT {
                   }
                 }
                 """.formatted(group));
-        RunningJob job = RunningJob.run(cluster, PlannedJob.plan(cluster, file).spec());
+        RunningJob job = RunningJob.run(cluster, new JobPreparation(cluster).prepare(file).spec());
         Allocation ended = Polling.await("the task's end", Duration.ofMinutes(2))
                 .until(job::allocations, all -> all.stream().anyMatch(Allocation::isEnded))
                 .get(0);

@@ -1,5 +1,7 @@
 package io.nonet.scenarios;
 
+import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.ClusterSnapshots;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.nomad.Variable;

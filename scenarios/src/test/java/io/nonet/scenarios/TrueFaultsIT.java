@@ -1,5 +1,7 @@
 package io.nonet.scenarios;
 
+import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.chaos.internal.fault.InjectionGroup;
 import static io.nonet.scenarios.assertions.NonetAssertions.assertThat;
 import static io.nonet.scenarios.workload.Polling.SOON;
 import static io.nonet.scenarios.workload.Polling.await;

@@ -1,5 +1,7 @@
 package io.nonet.scenarios;
 
+import io.nonet.jobs.internal.parse.JobParser;
+import io.nonet.cluster.internal.RunningCluster;
 import static io.nonet.scenarios.ShellJob.ONCE;
 import static io.nonet.scenarios.ShellJob.SLEEP;
 import static io.nonet.scenarios.assertions.NonetAssertions.assertThat;
@@ -192,8 +194,8 @@ class TrueWaitsIT {
         String port = "network {\n port \"only\" { static = 7001 }\n }";
         RunningJob blocker = RunningJob.run(cluster, new ShellJob("blocker", "type = \"system\"", port, SLEEP).file());
         await("the blocker on each client", LIMIT).until(() -> blocker.running().size() == 2);
-        var waiting = new ShellJob("late", QUICK, port, SLEEP)
-                .file()
+        var waiting = JobParser.of(new ShellJob("late", QUICK, port, SLEEP)
+                .file())
                 .parse(cluster)
                 .with(json -> json.withArray("/TaskGroups/0/Tasks/0/Templates")
                         .addObject()
@@ -218,8 +220,8 @@ class TrueWaitsIT {
     void myOwnLimitDoesNotHoldForAProgramThatIsMissing(Cluster cluster) {
         RunningJob job = RunningJob.run(
                 cluster,
-                new ShellJob("missing", QUICK, "", SLEEP)
-                        .file()
+                JobParser.of(new ShellJob("missing", QUICK, "", SLEEP)
+                        .file())
                         .parse(cluster)
                         .with(json ->
                                 json.withObject("/TaskGroups/0/Tasks/0/Config").put("command", "nowhere")));

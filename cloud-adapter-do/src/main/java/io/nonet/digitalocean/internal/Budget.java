@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.observe.internal.OwnerOnly;
+import io.nonet.observe.files.internal.OwnerOnly;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.channels.FileChannel;

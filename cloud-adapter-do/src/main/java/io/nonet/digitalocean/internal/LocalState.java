@@ -18,7 +18,7 @@ import io.nonet.digitalocean.internal.ssh.OperatorKey;
 import io.nonet.digitalocean.internal.ssh.SshAccess;
 import io.nonet.digitalocean.internal.ssh.SshMachine.Power;
 import io.nonet.support.internal.FileErrors;
-import io.nonet.observe.internal.OwnerOnly;
+import io.nonet.observe.files.internal.OwnerOnly;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;

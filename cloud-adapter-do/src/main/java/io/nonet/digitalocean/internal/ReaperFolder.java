@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Owner;
-import io.nonet.observe.internal.OwnerOnly;
+import io.nonet.observe.files.internal.OwnerOnly;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

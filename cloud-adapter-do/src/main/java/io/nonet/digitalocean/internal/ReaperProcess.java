@@ -6,7 +6,7 @@ import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.Owner;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.digitalocean.internal.api.ApiAccess;
-import io.nonet.observe.internal.OwnerOnly;
+import io.nonet.observe.files.internal.OwnerOnly;
 import io.nonet.topology.Topology;
 import java.io.File;
 import java.io.IOException;

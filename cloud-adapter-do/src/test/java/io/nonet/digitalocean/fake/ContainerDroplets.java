@@ -1,11 +1,11 @@
 package io.nonet.digitalocean.fake;
 
+import io.nonet.docker.internal.EngineChoice;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.Lease;
 import io.nonet.cluster.internal.Owner;
 import io.nonet.cluster.internal.ProvisionedCluster;
 import io.nonet.docker.internal.DockerProvisioner;
-import io.nonet.docker.internal.EngineConnection;
 import io.nonet.docker.internal.Labels;
 import io.nonet.topology.Subnet;
 import java.nio.file.Path;
@@ -98,7 +98,7 @@ public final class ContainerDroplets implements Hardware, AutoCloseable {
      */
     public static ContainerDroplets start(String suffix, Clock clock) {
         removeLeftovers();
-        DockerClient docker = EngineConnection.open();
+        DockerClient docker = EngineChoice.open();
         requireImage(docker);
         String name = PREFIX + suffix;
         Lease lease = new Lease(name, Owner.current(), false, clock.instant().plus(LIFETIME), Path.of(".nonet", name));

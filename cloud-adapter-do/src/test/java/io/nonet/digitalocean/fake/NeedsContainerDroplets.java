@@ -1,6 +1,6 @@
 package io.nonet.digitalocean.fake;
 
-import io.nonet.docker.internal.EngineConnection;
+import io.nonet.docker.internal.EngineChoice;
 import java.util.List;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
@@ -15,7 +15,7 @@ public final class NeedsContainerDroplets implements ExecutionCondition {
             return ConditionEvaluationResult.disabled(
                     "droplets run programs for amd64, and this host is " + architecture);
         }
-        String engine = String.valueOf(EngineConnection.open().infoCmd().exec().getOperatingSystem());
+        String engine = String.valueOf(EngineChoice.open().infoCmd().exec().getOperatingSystem());
         if (!System.getProperty("os.name").equals("Linux") || engine.contains("Docker Desktop")) {
             return ConditionEvaluationResult.disabled(
                     "it connects to containers by their addresses, which an engine in a virtual machine does not route");

@@ -1,5 +1,6 @@
 package io.nonet.digitalocean.internal;
 
+import io.nonet.docker.internal.EngineChoice;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,7 +17,6 @@ import io.nonet.digitalocean.internal.api.DigitalOceanApi;
 import io.nonet.digitalocean.internal.api.DigitalOceanApi.DropletOrder;
 import io.nonet.digitalocean.internal.api.DigitalOceanException;
 import io.nonet.digitalocean.internal.api.Pauses;
-import io.nonet.docker.internal.EngineConnection;
 import io.nonet.docker.internal.Labels;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Subnet;
@@ -300,7 +300,7 @@ class ContainerDropletsIT {
     }
 
     private static DockerClient docker() {
-        return EngineConnection.open();
+        return EngineChoice.open();
     }
 
     private static InspectContainerResponse container(Droplet droplet) {

@@ -1,5 +1,6 @@
 package io.nonet.bench;
 
+import io.nonet.jobs.internal.prepare.JobAdapter;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
@@ -10,11 +11,11 @@ import com.github.difflib.DiffUtils;
 import com.github.difflib.patch.AbstractDelta;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.edit.NotEditableException;
-import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.JobNeeds;
-import io.nonet.scenarios.workload.JobSource;
+import io.nonet.jobs.internal.parse.JobSource;
 import io.nonet.trial.internal.edit.AdviceEditor;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -236,8 +237,8 @@ final class EditBench {
     /** With placeholders for the variables and files that it lacks. */
     private Parsed parse(JobFile file, String text) {
         List<JobSpec> specs = new ArrayList<>();
-        JobFile copy = JobSource.withText(file, text);
-        AdaptedJob adapted = AdaptedJob.of(copy, filled -> {
+        JobFile copy = JobSource.of(file).withText(text);
+        AdaptedJob adapted = JobAdapter.of(copy, filled -> {
             Path folder = requireNonNull(file.path().orElseThrow().getParent());
             try {
                 JsonNode json = new ObjectMapper().readTree(run(folder, filled.hcl(), "job", "run", "-output", "-"));

@@ -1,11 +1,11 @@
 package io.nonet.bench;
 
+import io.nonet.jobs.internal.model.JobReader;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.model.CheckBlock;
 import io.nonet.jobs.internal.model.GroupBlock;
-import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
 import java.time.Duration;
@@ -30,7 +30,7 @@ record SampleAdvice(String stanza, String lines, Consumer<ObjectNode> meaning) {
                 "update of the job",
                 "job \"" + spec.id() + "\" {\n" + block("update", "max_parallel = 1\nstagger = \"30s\"") + "}",
                 job -> object(job, "Update").put("MaxParallel", 1).put("Stagger", 30 * SECOND)));
-        for (GroupBlock group : JobModel.of(spec).groups()) {
+        for (GroupBlock group : JobReader.read(spec).groups()) {
             Place place = new Place(all, group.origin().pointer(), lines -> block(head("group", group.name()), lines));
             forGroup(place);
             group.tasks().forEach(task -> forTask(place, task));

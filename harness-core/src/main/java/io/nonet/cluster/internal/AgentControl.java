@@ -13,7 +13,7 @@ import java.util.Optional;
  * The operations on a running cluster that differ between Consul and Nomad: API calls, tokens, readiness checks and the reset between
  * tests. {@link AgentSystem} has the rest.
  */
-interface AgentControl {
+public interface AgentControl {
 
     List<NodeSpec> gossiping();
 

@@ -23,7 +23,7 @@ public final class AgentRestarts {
     }
 
     /** Restarts an agent that its servers no longer know, which it would notice only late. That counts as a repair. */
-    void restartAsRepair(AgentSystem system, NodeSpec node) {
+    public void restartAsRepair(AgentSystem system, NodeSpec node) {
         Repair.perform(
                 cluster.timeline(),
                 "restart " + system.agent().title() + " on " + node.name() + ", so that it registers again",
@@ -31,12 +31,12 @@ public final class AgentRestarts {
     }
 
     /** Whether the agent on a node answers, and no fault stands against its restart. */
-    boolean canRestart(AgentSystem system, NodeSpec node) {
+    public boolean canRestart(AgentSystem system, NodeSpec node) {
         return RunningCluster.of(cluster).operations().faultAgainstRestart(node, system.agent()).isEmpty() && system.answers(node);
     }
 
     /** Restarts an agent without the usual checks, for a step that must be taken whatever it costs, such as one that undoes another. */
-    void restartAnyway(AgentSystem system, NodeSpec node) {
+    public void restartAnyway(AgentSystem system, NodeSpec node) {
         AgentRestart restart = new AgentRestart(cluster, node, system.agent(), AgentRestart.START_LIMIT);
         cluster.shell(node).asCommand("sv restart /etc/service/" + system.agent().label(), restart::run);
     }

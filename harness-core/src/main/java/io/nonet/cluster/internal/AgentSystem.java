@@ -82,7 +82,7 @@ this.cluster = cluster; this.agent = agent; this.control = control; this.seenLea
         return RunningCluster.of(cluster).credentials().hasVerbatimFiles();
     }
 
-    AgentControl control() {
+    public AgentControl control() {
         return control;
     }
 

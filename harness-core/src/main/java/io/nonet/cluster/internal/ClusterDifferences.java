@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * lacks the user's configuration files, which may have secrets. So its folder has a line {@code DIFFERENCE NODE AGENT FILE} for each
  * difference that such a file has ended.
  */
-record ClusterDifferences(ClusterDirectory directory) {
+public record ClusterDifferences(ClusterDirectory directory) {
     /** Takes note of the files with which a cluster is launched. */
     void launched(Topology topology) {
         List<String> lines = new ArrayList<>();
@@ -28,7 +28,7 @@ record ClusterDifferences(ClusterDirectory directory) {
     }
 
     /** Takes note of a file that replaces any of the same name on these nodes. */
-    void configured(ConfigurationFile file, List<NodeSpec> nodes) {
+    public void configured(ConfigurationFile file, List<NodeSpec> nodes) {
         List<String> lines = new ArrayList<>(directory.readEndedDifferences());
         for (NodeSpec node : nodes) {
             lines.removeIf(line -> line.endsWith(place(file, node)));

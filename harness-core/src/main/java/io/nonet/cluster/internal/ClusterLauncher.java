@@ -174,7 +174,7 @@ topology.configuration().forEach(ConfigurationFiles::requireUsable);
     }
 
     /** The files of a node. A file named {@code down} keeps the machine from starting a service that the node does not run. */
-    static List<MachineFile> files(Topology topology, NodeSpec node, Addresses addresses, ClusterSecrets secrets) {
+    public static List<MachineFile> files(Topology topology, NodeSpec node, Addresses addresses, ClusterSecrets secrets) {
         List<MachineFile> files = new ArrayList<>(MachineFiles.render(topology, node, addresses, secrets));
         Set<Service> unwanted = EnumSet.complementOf(EnumSet.copyOf(Service.of(topology, node)));
         unwanted.remove(Service.VAULT); // not in the image

@@ -173,7 +173,7 @@ public void unseal() {
     }
 
     /** Tells Vault the keys that Nomad signs with after its state was replaced. Only warns if that fails, since the rest is done. */
-    void followNomad() {
+    public void followNomad() {
         if (!VaultAccess.usesIdentities(cluster.topology())) {
             return;
         }

@@ -2,7 +2,7 @@ package io.nonet.cluster.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.nonet.observe.internal.OwnerOnly;
+import io.nonet.observe.files.internal.OwnerOnly;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

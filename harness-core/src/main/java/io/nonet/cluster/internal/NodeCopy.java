@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.nonet.cluster.Cluster;
 import io.nonet.observe.internal.OutputFile;
 import io.nonet.observe.internal.OutputFile.ForeignFileException;
-import io.nonet.observe.internal.OwnerOnly;
+import io.nonet.observe.files.internal.OwnerOnly;
 import io.nonet.topology.NodeSpec;
 import java.io.IOException;
 import java.io.InputStream;

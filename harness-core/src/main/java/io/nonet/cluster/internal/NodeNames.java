@@ -7,7 +7,7 @@ import java.util.List;
 import io.nonet.topology.NodeSpec;
 import static java.util.stream.Collectors.toCollection;
 /** Names nodes in messages, and in sets that are compared. */
-final class NodeNames {
+public final class NodeNames {
     private NodeNames() {}
 
     public static Set<String> names(List<NodeSpec> nodes) {

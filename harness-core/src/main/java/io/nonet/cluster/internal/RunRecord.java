@@ -29,7 +29,7 @@ public record RunRecord(RunFolder folder, RunFile file, Timeline timeline, Strin
      * @param displayName the name in words; empty if it has none
      * @param seed the seed for everything random in the run; empty if nothing is
      * @param images the ids of the machine images by name
-     * @throws io.nonet.observe.internal.RunFileException if the folder or the file cannot be written
+     * @throws io.nonet.observe.files.internal.RunFileException if the folder or the file cannot be written
      */
     public static RunRecord start(
             Path runs,

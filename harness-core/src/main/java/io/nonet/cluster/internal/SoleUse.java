@@ -3,7 +3,7 @@ package io.nonet.cluster.internal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.observe.internal.OwnerOnly;
+import io.nonet.observe.files.internal.OwnerOnly;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -6,7 +6,7 @@ import io.nonet.cluster.Cluster;
 import io.nonet.support.internal.FileErrors;
 import io.nonet.observe.internal.OutputFile;
 import io.nonet.observe.internal.OutputFile.ForeignFileException;
-import io.nonet.observe.internal.OwnerOnly;
+import io.nonet.observe.files.internal.OwnerOnly;
 import io.nonet.topology.internal.VaultServer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

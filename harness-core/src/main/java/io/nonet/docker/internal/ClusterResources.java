@@ -2,23 +2,18 @@ package io.nonet.docker.internal;
 
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.Lease;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Parallel;
-import io.nonet.cluster.internal.ProvisionedCluster;
 import io.nonet.cluster.internal.TopologyText;
 import io.nonet.cluster.internal.Waiting;
-import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import io.nonet.topology.internal.Addresses;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -116,45 +111,6 @@ record ClusterResources(
         return containers.size() + volumes.size() + networks.size();
     }
 
-    /** The cluster that these resources belong to. Parts of it may be missing. */
-    ProvisionedCluster toCluster(Engine engine) {
-        Optional<Topology> topology = topology();
-        return new ProvisionedCluster(
-                cluster,
-                topology,
-                lease().map(Lease::renewed),
-                topology.map(known -> machines(engine, known, addresses().orElseThrow()))
-                        .orElse(List.of()),
-                volumes.stream().anyMatch(volume -> volume.getLabels().containsKey(Labels.COMPLETE)));
-    }
-
-    /** The machines of these containers, in node order. */
-    List<Machine> machines(Engine engine, Topology topology, Addresses addresses) {
-        List<Machine> machines = new ArrayList<>();
-        HostPorts reserved = ports();
-        ClusterAccess access = engine.access(this);
-        for (NodeSpec node : topology.nodes()) {
-            for (Container container : containers) {
-                if (node.name().equals(container.getLabels().get(Labels.NODE))) {
-                    Map<Integer, Integer> ports = DockerMachine.ports(container);
-                    access.follow(node.name(), container.getId(), addresses.of(node));
-                    access.saw(container.getId(), "running".equals(container.getState()), ports.values());
-                    machines.add(new DockerMachine(
-                            engine,
-                            access,
-                            container.getId(),
-                            node,
-                            addresses.of(node),
-                            HostPorts.apis(topology, node),
-                            new AtomicReference<>(ports),
-                            Optional.of(reserved)
-                                    .filter(_ -> !container.getLabels().containsKey(Labels.UNPUBLISHED))));
-                }
-            }
-        }
-        return machines;
-    }
-
     /**
      * Whether the host's cgroup tree may contain cgroups of Nomad clients: only for clusters without {@link Labels#OWN_CONTROL_GROUPS}.
      * The clients' containers may already be removed.
@@ -217,7 +173,7 @@ record ClusterResources(
         return !isTemporary() || lease().filter(Lease::detached).isPresent() ? ports() : HostPorts.NONE;
     }
 
-    private Optional<Topology> topology() {
+    Optional<Topology> topology() {
         return topologyText().flatMap(text -> TopologyText.read(cluster, text));
     }
 

@@ -187,7 +187,7 @@ record DockerMachine(
                     throw new MachineException(node.name(), "cannot write files: tar " + result.ending());
                 }
             } else {
-                unpack(docker(), id, archive, "/");
+                TemporaryContainer.unpack(docker(), id, archive, "/");
             }
         } catch (DockerException | IOException e) {
             throw new MachineException(node.name(), "cannot write files: " + e.getMessage(), e);
@@ -241,18 +241,10 @@ record DockerMachine(
     public void unpack(InputStream archive, String folder) {
         exec(Duration.ofSeconds(10), List.of("mkdir", "-p", folder));
         try {
-            unpack(docker(), id, archive, folder);
+            TemporaryContainer.unpack(docker(), id, archive, folder);
         } catch (DockerException | EnvironmentUnusableException e) {
             throw new MachineException(node.name(), "cannot unpack files in " + folder + ": " + e.getMessage(), e);
         }
-    }
-
-    /** Unpacks a tar archive into an existing folder of a container. */
-    static void unpack(DockerClient docker, String container, InputStream archive, String folder) {
-        docker.copyArchiveToContainerCmd(container)
-                .withTarInputStream(archive)
-                .withRemotePath(folder)
-                .exec();
     }
 
     @Override

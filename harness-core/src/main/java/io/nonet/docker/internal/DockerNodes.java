@@ -17,28 +17,28 @@ import nonet.internal.com.github.dockerjava.api.exception.DockerException;
 import nonet.internal.com.github.dockerjava.api.model.ContainerNetwork;
 
 /** Changes the containers of a running cluster. Labels cannot be changed, so each new list of nodes is the label of a new, empty volume. */
-record DockerNodes(Engine engine, Supplier<Preflight> preflight) implements NodeProvisioner, Gateways {
+record DockerNodes(EngineClusters clusters, Supplier<Preflight> preflight) implements NodeProvisioner, Gateways {
     @Override
     public Addresses addresses(String cluster) {
-        return ClusterResources.find(engine.docker, cluster).addresses().orElseThrow();
+        return ClusterResources.find(clusters.engine.docker, cluster).addresses().orElseThrow();
     }
 
     @Override
     public void check(Topology topology, NodeSpec node) {
-        var _ = MachineImage.id(engine.docker, topology.versions(node));
+        var _ = MachineImage.id(clusters.engine.docker, topology.versions(node));
     }
 
     @Override
     public void record(Topology topology, Addresses addresses) {
-        ClusterResources resources = ClusterResources.find(engine.docker, topology.name());
+        ClusterResources resources = ClusterResources.find(clusters.engine.docker, topology.name());
         String number = Integer.toString(resources.changes() + 1);
         Map<String, String> labels = resources.commonLabels();
         labels.put(Labels.TOPOLOGY, TopologyText.write(topology, addresses));
         labels.put(Labels.CHANGE, number);
         try {
-            resources.ports().reserve(engine, preflight.get().mayShareLoopback(), topology, ports -> {
+            resources.ports().reserve(clusters.engine, preflight.get().mayShareLoopback(), topology, ports -> {
                 labels.put(Labels.PORTS, ports.label());
-                engine.docker
+                clusters.engine.docker
                         .createVolumeCmd()
                         .withName(topology.name() + "-nodes-" + number)
                         .withLabels(labels)
@@ -51,9 +51,9 @@ record DockerNodes(Engine engine, Supplier<Preflight> preflight) implements Node
 
     @Override
     public Machine create(Topology topology, NodeSpec node, String address, List<MachineFile> files) {
-        ClusterResources resources = ClusterResources.find(engine.docker, topology.name());
+        ClusterResources resources = ClusterResources.find(clusters.engine.docker, topology.name());
         var container = new MachineContainer(
-                engine.docker,
+                clusters.engine.docker,
                 topology,
                 node,
                 address,
@@ -61,7 +61,7 @@ record DockerNodes(Engine engine, Supplier<Preflight> preflight) implements Node
                 Labels.ofNode(resources.commonLabels(), node));
         try {
             container.create(preflight.get().withheldCapabilities());
-            container.start(any -> GatewayContainers.admitting(engine.docker, topology::name, files));
+            container.start(any -> GatewayContainers.admitting(clusters.engine.docker, topology::name, files));
         } catch (EnvironmentUnusableException e) {
             // Without its files it would never start.
             remove(topology.name(), node);
@@ -74,19 +74,19 @@ record DockerNodes(Engine engine, Supplier<Preflight> preflight) implements Node
     public Machine move(String cluster, NodeSpec node) {
         String container = MachineContainer.name(cluster, node.name());
         try {
-            if (!engine.docker
+            if (!clusters.engine.docker
                     .inspectContainerCmd(container)
                     .exec()
                     .getNetworkSettings()
                     .getNetworks()
                     .isEmpty()) {
-                engine.docker
+                clusters.engine.docker
                         .disconnectFromNetworkCmd()
                         .withNetworkId(cluster)
                         .withContainerId(container)
                         .exec();
             }
-            connect(engine.docker, container, cluster, addresses(cluster).of(node));
+            connect(clusters.engine.docker, container, cluster, addresses(cluster).of(node));
         } catch (DockerException e) {
             throw refused("give " + node.name() + " another address", e);
         }
@@ -104,23 +104,23 @@ record DockerNodes(Engine engine, Supplier<Preflight> preflight) implements Node
 
     @Override
     public void remove(String cluster, NodeSpec node) {
-        ClusterResources resources = ClusterResources.find(engine.docker, cluster);
-        resources.removeNode(engine.docker, node.name());
-        engine.access(resources).disconnect(node.name());
+        ClusterResources resources = ClusterResources.find(clusters.engine.docker, cluster);
+        resources.removeNode(clusters.engine.docker, node.name());
+        clusters.access(resources).disconnect(node.name());
     }
 
     @Override
     public Gateway openGateway(Topology topology, String name, int port, Target target) {
-        return new GatewayContainers(engine, topology).open(name, port, target);
+        return new GatewayContainers(clusters, topology).open(name, port, target);
     }
 
     @Override
     public void removeGateways(Topology topology) {
-        new GatewayContainers(engine, topology).removeAll();
+        new GatewayContainers(clusters, topology).removeAll();
     }
 
     private Machine machine(String cluster, NodeSpec node) {
-        return ClusterResources.find(engine.docker, cluster).toCluster(engine).machines().stream()
+        return clusters.toCluster(ClusterResources.find(clusters.engine.docker, cluster)).machines().stream()
                 .filter(machine -> machine.node().equals(node))
                 .findFirst()
                 .orElseThrow();

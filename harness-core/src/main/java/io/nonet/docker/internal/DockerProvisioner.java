@@ -73,7 +73,7 @@ public final class DockerProvisioner implements Provisioner {
     private final Supplier<EngineConnection> finder;
     private final Set<String> preparedImages = ConcurrentHashMap.newKeySet();
 
-    private @Nullable Engine engine;
+    private @Nullable EngineClusters clusters;
 
     DockerProvisioner(Supplier<EngineConnection> finder, Map<String, String> extraLabels, boolean withRyuk) {
         this.finder = finder;
@@ -99,7 +99,7 @@ public final class DockerProvisioner implements Provisioner {
      * removes everything that the provisioner creates when this process has ended, even if it was killed.
      */
     public static DockerProvisioner connectWithRyuk() {
-        return new DockerProvisioner(EngineChoice::ofThisProcess, Ryuk.labels(), true);
+        return new DockerProvisioner(EngineChoice::ofThisProcess, RyukLabels.labels(), true);
     }
 
     @Override
@@ -418,11 +418,11 @@ public final class DockerProvisioner implements Provisioner {
                     "The machines of cluster " + topology.name() + " disappeared while they were starting.",
                     "Another process removes containers here, perhaps nonet sweep; stop it and launch again.");
         }
-        return created.machines(connected(), topology, addresses);
+        return clusters().machines(created, topology, addresses);
     }
 
     private void startRelay(ClusterResources reserved, Topology topology) {
-        RelayContainer relay = connected().access(reserved).relay;
+        RelayContainer relay = clusters().access(reserved).relay;
         try {
             relay.create(
                     reserved,
@@ -439,7 +439,7 @@ public final class DockerProvisioner implements Provisioner {
 
     @Override
     public Optional<NodeProvisioner> nodes() {
-        return Optional.of(new DockerNodes(connected(), this::preflight));
+        return Optional.of(new DockerNodes(clusters(), this::preflight));
     }
 
     @Override
@@ -457,19 +457,19 @@ public final class DockerProvisioner implements Provisioner {
     @Override
     public Optional<ProvisionedCluster> find(String cluster) {
         ClusterResources resources = ClusterResources.find(docker(), cluster);
-        return resources.count() == 0 ? Optional.empty() : Optional.of(resources.toCluster(connected()));
+        return resources.count() == 0 ? Optional.empty() : Optional.of(clusters().toCluster(resources));
     }
 
     @Override
     public List<ProvisionedCluster> list() {
         return ClusterResources.findAll(docker()).stream()
-                .map(resources -> resources.toCluster(connected()))
+                .map(resources -> clusters().toCluster(resources))
                 .toList();
     }
 
     @Override
     public int destroy(String cluster) {
-        connected().leave(ClusterResources.find(docker(), cluster));
+        clusters().leave(ClusterResources.find(docker(), cluster));
         return ClusterResources.destroy(docker(), cluster);
     }
 
@@ -585,11 +585,13 @@ public final class DockerProvisioner implements Provisioner {
     }
 
     /** Connects at the first call. */
-    private synchronized Engine connected() {
-        if (engine == null) {
-            EngineConnection connection = finder.get();
-            engine = new Engine(connection, connection.connect());
-        }
-        return engine;
-    }
+private Engine connected() { return clusters().engine; }
+
+private synchronized EngineClusters clusters() {
+if (clusters == null) {
+EngineConnection connection = finder.get();
+clusters = new EngineClusters(new Engine(connection, connection.connect()));
+}
+return clusters;
+}
 }

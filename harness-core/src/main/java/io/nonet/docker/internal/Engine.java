@@ -1,5 +1,6 @@
 package io.nonet.docker.internal;
 
+import io.nonet.cluster.EnvironmentUnusableException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -14,9 +15,6 @@ final class Engine {
 
     /** By the id of the container. */
     private final Map<String, ContainerLink> links = new ConcurrentHashMap<>();
-
-    /** By the id of the cluster's network, since a later cluster may have the same name. */
-    private final Map<String, ClusterAccess> clusters = new ConcurrentHashMap<>();
 
     private @Nullable String architecture;
 
@@ -39,7 +37,7 @@ final class Engine {
     synchronized String architecture() {
         if (architecture == null) {
             var version = docker.versionCmd().exec();
-            Preflight.requireLinux(version.getOperatingSystem());
+            requireLinux(version.getOperatingSystem());
             architecture = version.getArch();
         }
         return architecture;
@@ -49,20 +47,13 @@ final class Engine {
         return links.computeIfAbsent(container, _ -> otherwise.get());
     }
 
-    ClusterAccess access(ClusterResources cluster) {
-        String network = cluster.networks().isEmpty()
-                ? ""
-                : cluster.networks().getFirst().getId();
-        return clusters.computeIfAbsent(
-                cluster.cluster() + " " + network, _ -> new ClusterAccess(this, cluster.cluster(), network));
+    /** @param system that of the engine's containers */
+    static void requireLinux(@Nullable String system) {
+        if ("windows".equals(system)) {
+            throw new EnvironmentUnusableException(
+                    "The engine runs Windows containers.", "Switch it to Linux containers.");
+        }
     }
 
-    /** Closes this process's ports and streams for a cluster that it is about to remove. */
-    void leave(ClusterResources cluster) {
-        access(cluster).close();
-        clusters.keySet().removeIf(key -> key.startsWith(cluster.cluster() + " "));
-        cluster.containers()
-                .forEach(container ->
-                        Optional.ofNullable(links.remove(container.getId())).ifPresent(ContainerLink::drop));
-    }
+void dropLink(String container) { Optional.ofNullable(links.remove(container)).ifPresent(ContainerLink::drop); }
 }

@@ -11,7 +11,7 @@ import nonet.internal.com.github.dockerjava.api.model.Info;
 public record EngineCapacity(int processors, long megabytes) {
     /** Asks the engine. One that does not tell counts as the smallest. */
     public static EngineCapacity read() {
-        try (DockerClient docker = EngineConnection.open()) {
+        try (DockerClient docker = EngineChoice.open()) {
             Info info = docker.infoCmd().exec();
             return new EngineCapacity(
                     Math.max(1, requireNonNullElse(info.getNCPU(), 1)),

@@ -1,5 +1,7 @@
 package io.nonet.docker.internal;
 
+import nonet.internal.com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.transport.DockerHttpClient;
 import static java.util.Objects.requireNonNullElse;
 
 import io.nonet.cluster.EnvironmentUnusableException;
@@ -120,5 +122,24 @@ public final class EngineChoice {
             }
             throw e;
         }
+    }
+
+    /**
+     * Connects to the engine. Does not start Testcontainers' Ryuk.
+     *
+     * @throws EnvironmentUnusableException if no engine answers
+     */
+    public static DockerClient open() {
+        return ofThisProcess().connect();
+    }
+
+    /**
+     * A plain client of the engine's API, for calls that take long. Close it after use.
+     *
+     * @param silence how long the engine may send nothing
+     * @throws EnvironmentUnusableException if there is no engine; a call throws it if the engine does not answer
+     */
+    public static DockerHttpClient openHttp(Duration silence) {
+        return EngineChoice.ofThisProcess().http(silence);
     }
 }

@@ -65,25 +65,6 @@ public final class EngineConnection {
     }
 
     /**
-     * Connects to the engine. Does not start Testcontainers' Ryuk.
-     *
-     * @throws EnvironmentUnusableException if no engine answers
-     */
-    public static DockerClient open() {
-        return EngineChoice.ofThisProcess().connect();
-    }
-
-    /**
-     * A plain client of the engine's API, for calls that take long. Close it after use.
-     *
-     * @param silence how long the engine may send nothing
-     * @throws EnvironmentUnusableException if there is no engine; a call throws it if the engine does not answer
-     */
-    public static DockerHttpClient openHttp(Duration silence) {
-        return EngineChoice.ofThisProcess().http(silence);
-    }
-
-    /**
      * Parses an address in the form that the {@code docker} command uses.
      *
      * @param certificates the folder with {@code ca.pem}, {@code cert.pem} and {@code key.pem}; null without TLS

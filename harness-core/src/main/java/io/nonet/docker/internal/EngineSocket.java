@@ -67,9 +67,9 @@ final class EngineSocket {
      * @param path of the call that attaches to a container, or starts an exec
      * @param then runs once the engine has attached, and before the script's first answer is awaited
      */
-    static Session attach(EngineConnection engine, String path, String body, Runnable then, Duration limit)
+    static Session attach(URI host, @Nullable SSLConfig tls, String path, String body, Runnable then, Duration limit)
             throws IOException {
-        return within(engine.host, engine.tls, limit, socket -> {
+        return within(host, tls, limit, socket -> {
             socket.request("POST " + path, "Connection: Upgrade\r\nUpgrade: tcp\r\n", body);
             then.run();
             try {

@@ -37,7 +37,7 @@ import org.apache.tools.tar.TarInputStream;
  * The {@link Gateways} of a cluster on Docker. Each is a container that runs {@code streams.pl}, and talks to this process through the
  * engine's API. So it needs no route to the host, which Docker Desktop and a listener on 127.0.0.1 do not offer.
  */
-record GatewayContainers(Engine engine, Topology topology) {
+record GatewayContainers(EngineClusters clusters, Topology topology) {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
     /** A node loads this file at each start of its service {@code link}. */
@@ -59,13 +59,13 @@ record GatewayContainers(Engine engine, Topology topology) {
             """.formatted(Links.STARTED, MARK);
 
     Gateway open(String name, int port, Gateways.Target target) {
-        ClusterResources resources = ClusterResources.find(engine.docker, topology.name());
+        ClusterResources resources = ClusterResources.find(clusters.engine.docker, topology.name());
         String address = freeAddress(resources);
         // An interrupt would leave a container whose id is unknown.
         String id = Waiting.uninterruptibly(() -> create(name, address));
         boolean isOpen = false;
         try {
-            Streams streams = new ContainerLink(engine.connection, containerName(name), new AttachTransport(engine, id))
+            Streams streams = new ContainerLink(clusters.engine.connection, containerName(name), new AttachTransport(clusters.engine, id))
                     .connect();
             GatewayTunnel tunnel = GatewayTunnel.open(name, streams, "0.0.0.0", port, target);
             admit();
@@ -75,7 +75,7 @@ record GatewayContainers(Engine engine, Topology topology) {
             throw failed(name, String.valueOf(e.getMessage()).strip(), e);
         } finally {
             if (!isOpen) {
-                Removal.ofContainer(engine.docker, id);
+                Removal.ofContainer(clusters.engine.docker, id);
             }
         }
     }
@@ -96,7 +96,7 @@ record GatewayContainers(Engine engine, Topology topology) {
     }
 
     private String create(String name, String address) {
-        try (CreateContainerCmd create = engine.docker.createContainerCmd(MachineImage.name(topology.versions()))) {
+        try (CreateContainerCmd create = clusters.engine.docker.createContainerCmd(MachineImage.name(topology.versions()))) {
             AttachTransport.prepare(
                     create,
                     Unconfined.forSignals()
@@ -104,7 +104,7 @@ record GatewayContainers(Engine engine, Topology topology) {
                             .withCapDrop(Capability.ALL)
                             .withCapAdd(Capability.NET_BIND_SERVICE));
             return create.withName(containerName(name))
-                    .withLabels(Ryuk.watching(Map.of(Labels.CLUSTER, topology.name(), Labels.GATEWAY, address)))
+                    .withLabels(RyukLabels.watching(Map.of(Labels.CLUSTER, topology.name(), Labels.GATEWAY, address)))
                     .withIpv4Address(address)
                     .exec()
                     .getId();
@@ -124,7 +124,7 @@ record GatewayContainers(Engine engine, Topology topology) {
         if (!Egress.isFiltered(topology)) {
             return;
         }
-        ClusterResources resources = ClusterResources.find(engine.docker, topology.name());
+        ClusterResources resources = ClusterResources.find(clusters.engine.docker, topology.name());
         String lines = admissions(resources);
         Parallel.forEach(machines(resources), machine -> {
             if (machine.isUp()) {
@@ -161,7 +161,7 @@ record GatewayContainers(Engine engine, Topology topology) {
     private String unmarkedRules(Machine machine) {
         String id = ((InContainer) machine).id();
         try (var archive = new TarInputStream(
-                engine.docker.copyArchiveFromContainerCmd(id, RULES).exec())) {
+                clusters.engine.docker.copyArchiveFromContainerCmd(id, RULES).exec())) {
             archive.getNextEntry();
             return new String(archive.readAllBytes(), UTF_8)
                     .lines()
@@ -174,13 +174,13 @@ record GatewayContainers(Engine engine, Topology topology) {
 
     void removeAll() {
         Parallel.forEach(
-                gateways(ClusterResources.find(engine.docker, topology.name())).toList(),
-                gateway -> Removal.ofContainer(engine.docker, gateway.getId()));
+                gateways(ClusterResources.find(clusters.engine.docker, topology.name())).toList(),
+                gateway -> Removal.ofContainer(clusters.engine.docker, gateway.getId()));
         admit();
     }
 
     private List<Machine> machines(ClusterResources resources) {
-        return resources.machines(engine, topology, resources.addresses().orElseThrow());
+        return clusters.machines(resources, topology, resources.addresses().orElseThrow());
     }
 
     private static Stream<Container> gateways(ClusterResources resources) {

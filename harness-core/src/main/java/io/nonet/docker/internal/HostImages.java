@@ -11,7 +11,6 @@ import com.github.dockerjava.transport.DockerHttpClient.Request;
 import com.github.dockerjava.transport.DockerHttpClient.Response;
 import io.nonet.cluster.EnvironmentUnusableException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URLEncoder;
 import java.time.Duration;
 import java.util.HashMap;
@@ -76,7 +75,7 @@ public final class HostImages implements AutoCloseable {
 
     /** Connects to the engine with another limit for its silence. */
     public static HostImages open(Duration silence) {
-        return new HostImages(EngineConnection.openHttp(silence), Optional.empty());
+        return new HostImages(EngineChoice.openHttp(silence), Optional.empty());
     }
 
     /** Connects to the engine, for images of this architecture. A laptop's may differ from that of droplets. */
@@ -216,7 +215,7 @@ public final class HostImages implements AutoCloseable {
      * @param progress is told each advance in words
      * @throws ExportException if the engine does not give it
      */
-    void save(Image image, Consumer<String> progress, ArchiveReader reader) {
+    void save(Image image, Consumer<String> progress, ImageArchive.ArchiveReader reader) {
         progress.accept("your engine prepares the archive");
         // For a platform, containerd's store gives the digest of its manifest as the id, and finds no image by that.
         boolean isByName = architecture.isPresent();
@@ -231,10 +230,6 @@ public final class HostImages implements AutoCloseable {
         if (isByName && !find(image.name()).map(Image::id).equals(Optional.of(image.id()))) {
             throw new ExportException("its name was given to another image meanwhile");
         }
-    }
-
-    interface ArchiveReader {
-        void read(InputStream archive) throws IOException;
     }
 
     private Optional<JsonNode> read(String path) {
@@ -269,11 +264,6 @@ public final class HostImages implements AutoCloseable {
         return URLEncoder.encode(text, UTF_8);
     }
 
-    /** Returns a text such as {@code 120 MB}, in the units that Docker prints. */
-    public static String megabytes(long bytes) {
-        return (bytes + 999_999) / 1_000_000 + " MB";
-    }
-
     @Override
     public void close() {
         try {
@@ -303,7 +293,7 @@ public final class HostImages implements AutoCloseable {
             }
             long bytes = downloaded.values().stream().mapToLong(Long::longValue).sum();
             long unpacked = isUnpacked.values().stream().filter(is -> is).count();
-            return megabytes(bytes) + " downloaded, " + unpacked + " of " + isUnpacked.size() + " layers unpacked";
+            return ImageArchive.megabytes(bytes) + " downloaded, " + unpacked + " of " + isUnpacked.size() + " layers unpacked";
         }
     }
 }

@@ -11,7 +11,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The archive that {@code docker save} writes, while it is streamed from the host's Docker engine to another. */
-final class ImageArchive {
+public final class ImageArchive {
     /** An engine that unpacks less is taken to hang. */
     private static final long BYTES_PER_SECOND = 1_000_000;
 
@@ -30,7 +30,7 @@ final class ImageArchive {
      *
      * @throws IOException if the archive breaks off, whatever the reader makes of that
      */
-    static void read(InputStream archive, Consumer<String> progress, HostImages.ArchiveReader reader)
+    static void read(InputStream archive, Consumer<String> progress, ArchiveReader reader)
             throws IOException {
         Watched watched = new Watched(archive, progress);
         try {
@@ -78,12 +78,21 @@ final class ImageArchive {
             try {
                 int count = super.read(buffer, offset, length);
                 bytes += Math.max(0, count);
-                progress.accept(HostImages.megabytes(bytes) + " sent");
+                progress.accept(megabytes(bytes) + " sent");
                 return count;
             } catch (IOException e) {
                 failure = e;
                 throw e;
             }
         }
+    }
+
+    interface ArchiveReader {
+        void read(InputStream archive) throws IOException;
+    }
+
+    /** Returns a text such as {@code 120 MB}, in the units that Docker prints. */
+    public static String megabytes(long bytes) {
+        return (bytes + 999_999) / 1_000_000 + " MB";
     }
 }

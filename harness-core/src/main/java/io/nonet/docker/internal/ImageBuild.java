@@ -102,7 +102,7 @@ record ImageBuild(DockerHttpClient engine, String name) {
         }
         return words.contains("Failed to fetch")
                 ? "The engine's containers must reach Debian's packages. Set http_proxy, or dns in Docker's daemon.json. Or let a host that"
-                        + " reaches them build the image, and name its repository in " + ImageMaker.REPOSITORY + "."
+                        + " reaches them build the image, and name its repository in " + Labels.REPOSITORY + "."
                 : "Try again; the build goes on where it stopped. If a program does not start, delete it from the folder programs of"
                         + " Nonet's cache, ~/.cache/nonet.";
     }

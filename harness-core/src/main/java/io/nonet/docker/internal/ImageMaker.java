@@ -34,13 +34,6 @@ import nonet.internal.com.github.dockerjava.api.model.PruneType;
  * else builds it. Thread-safe.
  */
 final class ImageMaker {
-    /** The label with the checksum of an image's recipe. */
-    static final String CHECKSUM = "nonet.content";
-    /** The label with the name under which an image was built. */
-    static final String NAME = "nonet.image";
-
-    /** The variable that names the team's repository. */
-    static final String REPOSITORY = "NONET_IMAGE_REPOSITORY";
 
     /** A build says nothing while apt waits for a mirror, or while the engine stores a layer. */
     private static final Duration SILENCE = Duration.ofMinutes(10);
@@ -109,7 +102,7 @@ final class ImageMaker {
                                     ? "Run docker login " + shared.get().registry()
                                             + ", or put the login into DOCKER_AUTH_CONFIG."
                                     : "Check that the engine reaches this registry, and has free disk space.")
-                            + " Without " + REPOSITORY + ", Nonet builds the image here.");
+                            + " Without " + Labels.REPOSITORY + ", Nonet builds the image here.");
         }
         progress.say("the registry does not give it: " + error.get());
         return false;
@@ -146,14 +139,14 @@ final class ImageMaker {
     }
 
     private Optional<ImageName> inRepository(ImageRecipe recipe) {
-        String repository = environment.getOrDefault(REPOSITORY, "").strip();
+        String repository = environment.getOrDefault(Labels.REPOSITORY, "").strip();
         if (repository.isEmpty()) {
             return Optional.empty();
         }
         ImageName name = ImageName.parse(repository)
                 .filter(parsed -> parsed.repository().equals(repository))
                 .orElseThrow(() -> new EnvironmentUnusableException(
-                        REPOSITORY
+                        Labels.REPOSITORY
                                 + ": expected a repository in lower case without a tag, such as registry.example.com/team/nonet,"
                                 + " found '" + repository.replaceFirst("[^/]*:[^/]*@", "") + "'.",
                         "Correct it, or unset it."));
@@ -194,7 +187,7 @@ final class ImageMaker {
                     .build(
                             context.path(),
                             arguments,
-                            Map.of(CHECKSUM, recipe.checksum(), NAME, recipe.name()),
+                            Map.of(Labels.CHECKSUM, recipe.checksum(), Labels.NAME, recipe.name()),
                             step::reached);
         } catch (IOException e) {
             throw CacheFolder.unwritable(e);
@@ -211,7 +204,7 @@ final class ImageMaker {
         try {
             engine.docker
                     .pruneCmd(PruneType.IMAGES)
-                    .withLabelFilter(CHECKSUM)
+                    .withLabelFilter(Labels.CHECKSUM)
                     .withUntilFilter("24h")
                     .exec();
         } catch (ConflictException expected) {

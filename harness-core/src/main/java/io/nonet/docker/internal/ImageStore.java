@@ -31,7 +31,6 @@ import nonet.internal.com.github.dockerjava.api.exception.DockerException;
  * <p>An image is in use while a container exists that has claimed it, running or not. {@code image-store.pl} has the layout.
  */
 public final class ImageStore {
-    static final String NAME = "the image store";
 
     private static final String LIMIT_VARIABLE = "NONET_IMAGE_STORE_LIMIT";
     private static final String USUAL_LIMIT = "10GB";
@@ -177,7 +176,7 @@ public final class ImageStore {
             progress.accept(answer.substring("busy ".length()));
         } while (System.nanoTime() - start
                 < ImageArchive.timeToUnpack(image.bytes()).toNanos());
-        throw new MachineException(NAME, "another command does not finish unpacking " + image.name());
+        throw new MachineException(StoreContainer.NAME, "another command does not finish unpacking " + image.name());
     }
 
     /**
@@ -271,7 +270,7 @@ public final class ImageStore {
         try (DockerClient _ = engine.docker) {
             return work.apply(engine);
         } catch (DockerException | IOException e) {
-            throw new MachineException(NAME, String.valueOf(e.getMessage()).strip(), e);
+            throw new MachineException(StoreContainer.NAME, String.valueOf(e.getMessage()).strip(), e);
         }
     }
 }

@@ -145,7 +145,7 @@ public final class ImageTransfer {
                     total.addAndGet(count);
                 }
             });
-            progress.accept("the clients unpack " + HostImages.megabytes(total.get()));
+            progress.accept("the clients unpack " + ImageArchive.megabytes(total.get()));
             sent.complete(total.get());
         } catch (RuntimeException e) {
             sent.completeExceptionally(e);

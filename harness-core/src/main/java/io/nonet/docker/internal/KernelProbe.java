@@ -86,10 +86,10 @@ record KernelProbe(DockerClient docker, Info engine, String image, Path cache) {
         }
         return List.of(
                 Requirement.met(
-                        Preflight.KERNEL,
+                        Requirement.KERNEL,
                         engine.getKernelVersion() + " takes a node's rules"
                                 + (needsOverlay ? ", and has overlayfs" : "")),
-                Requirement.met(Preflight.CAPABILITIES, "granted to a container"));
+                Requirement.met(Requirement.CAPABILITIES, "granted to a container"));
     }
 
     private Optional<Requirement> run(List<Capability> needed, boolean needsOverlay) {
@@ -110,7 +110,7 @@ record KernelProbe(DockerClient docker, Info engine, String image, Path cache) {
         } catch (DockerException | DockerClientException e) {
             return Optional.of(
                     Requirement.missing(
-                            Preflight.CAPABILITIES,
+                            Requirement.CAPABILITIES,
                             "The engine cannot run a container with the capabilities that nodes need, " + needed + ": "
                                     + String.valueOf(e.getMessage()).strip(),
                             "Use an engine that can grant them. One that runs in a container, such as docker:dind, must be privileged."));
@@ -124,18 +124,18 @@ record KernelProbe(DockerClient docker, Info engine, String image, Path cache) {
         return switch (exitCode) {
             case NO_RULES ->
                 Requirement.missing(
-                        Preflight.KERNEL,
+                        Requirement.KERNEL,
                         kernel + "refuses the rules of a node's packet filter:" + words,
                         "Load its modules there: sudo modprobe -a nf_tables nft_ct nft_nat nft_redir nft_chain_nat nft_reject_inet nft_numgen. "
                                 + OTHER_HOST);
             case NO_OVERLAY ->
                 Requirement.missing(
-                        Preflight.KERNEL,
+                        Requirement.KERNEL,
                         kernel + "does not mount overlayfs, which Nomad's docker driver needs:" + words,
                         "Load it there: sudo modprobe overlay. " + OTHER_HOST);
             default ->
                 Requirement.missing(
-                        Preflight.KERNEL,
+                        Requirement.KERNEL,
                         "A container of the machine image ends with the code " + exitCode + ":" + words,
                         "Remove the image with docker image rm, so that Nonet makes it again for this engine.");
         };

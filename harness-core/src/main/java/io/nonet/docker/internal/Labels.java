@@ -12,6 +12,16 @@ import java.util.Optional;
 
 /** The labels on a cluster's containers, networks and volumes. Any process finds the cluster by them. */
 public final class Labels {
+    /** The variable that names the team's repository. */
+    static final String REPOSITORY = "NONET_IMAGE_REPOSITORY";
+
+    /** The label with the checksum of an image's recipe. */
+    static final String CHECKSUM = "nonet.content";
+
+    /** The label with the name under which an image was built. */
+    static final String NAME = "nonet.image";
+
+
     public static final String CLUSTER = "nonet.cluster";
     static final String NODE = "nonet.node";
     static final String ROLE = "nonet.role";

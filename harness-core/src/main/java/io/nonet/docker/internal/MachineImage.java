@@ -66,7 +66,7 @@ final class MachineImage {
     private static boolean isOf(ImageRecipe recipe, InspectImageResponse image) {
         return Optional.ofNullable(image.getConfig())
                 .map(ContainerConfig::getLabels)
-                .filter(labels -> recipe.checksum().equals(labels.get(ImageMaker.CHECKSUM)))
+                .filter(labels -> recipe.checksum().equals(labels.get(Labels.CHECKSUM)))
                 .isPresent();
     }
 
@@ -77,7 +77,7 @@ final class MachineImage {
         }
         return docker
                 .listImagesCmd()
-                .withLabelFilter(Map.of(ImageMaker.CHECKSUM, recipe.checksum(), ImageMaker.NAME, recipe.name()))
+                .withLabelFilter(Map.of(Labels.CHECKSUM, recipe.checksum(), Labels.NAME, recipe.name()))
                 .exec()
                 .stream()
                 // Somebody's own image on top of it has these labels, too.
@@ -179,7 +179,7 @@ final class MachineImage {
         try (TemporaryContainer image = TemporaryContainer.create(docker, source, settings -> {});
                 InputStream archive =
                         docker.copyArchiveFromContainerCmd(image.id(), folder).exec()) {
-            DockerMachine.unpack(docker, container, archive, target);
+            TemporaryContainer.unpack(docker, container, archive, target);
         } catch (DockerException | IOException e) {
             throw new EnvironmentUnusableException(
                     "Cannot copy " + folder + " from " + source + ": " + e.getMessage(),

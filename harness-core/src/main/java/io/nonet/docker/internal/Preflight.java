@@ -27,7 +27,6 @@ import nonet.internal.com.github.dockerjava.api.DockerClient;
 import nonet.internal.com.github.dockerjava.api.exception.DockerException;
 import nonet.internal.com.github.dockerjava.api.exception.NotFoundException;
 import nonet.internal.com.github.dockerjava.api.model.Info;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Checks before a launch that the engine and its host have what a cluster needs. It reads the engine's capabilities and disk space from
@@ -38,8 +37,6 @@ import org.jspecify.annotations.Nullable;
  */
 record Preflight(DockerClient docker, EngineConnection connection, Path root, Path cache) {
     private static final String IMAGE = "image";
-    static final String KERNEL = "kernel";
-    static final String CAPABILITIES = "capabilities";
     private static final String DISK = "disk";
 
     /** Linux's default of {@code gc_thresh3}. */
@@ -104,8 +101,8 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root, Pa
         ofEngine(topology, engine).forEach(requirement -> all.put(requirement.subject(), requirement));
         if (all.values().stream().anyMatch(requirement -> requirement.state() == Requirement.State.MISSING)) {
             all.put(
-                    KERNEL,
-                    Requirement.unknown(KERNEL, "not checked: that takes the image, and an engine that can run it"));
+                    Requirement.KERNEL,
+                    Requirement.unknown(Requirement.KERNEL, "not checked: that takes the image, and an engine that can run it"));
         } else {
             new KernelProbe(docker, engine, image.found(), cache)
                     .check(topology, trustsCache)
@@ -119,7 +116,7 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root, Pa
     }
 
     private List<Requirement> ofEngine(Topology topology, Info engine) {
-        requireLinux(engine.getOsType());
+        Engine.requireLinux(engine.getOsType());
         boolean hasClients = !topology.nomadClients().isEmpty();
         Requirement type = engineType(engine, hasClients);
         if (type.state() == Requirement.State.MISSING) {
@@ -129,18 +126,10 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root, Pa
         Stream<Requirement> ofHost = engineProcess()
                 .map(process -> Stream.of(capabilities(topology, process), diskSpace(engine)))
                 .orElseGet(() ->
-                        Stream.of(CAPABILITIES, DISK).map(subject -> Requirement.unknown(subject, NOT_ON_THIS_HOST)));
+                        Stream.of(Requirement.CAPABILITIES, DISK).map(subject -> Requirement.unknown(subject, NOT_ON_THIS_HOST)));
         return Stream.of(Stream.of(type, controlGroups(engine, hasClients)), ofHost, neighbours(topology).stream())
                 .flatMap(part -> part)
                 .toList();
-    }
-
-    /** @param system that of the engine's containers */
-    static void requireLinux(@Nullable String system) {
-        if ("windows".equals(system)) {
-            throw new EnvironmentUnusableException(
-                    "The engine runs Windows containers.", "Switch it to Linux containers.");
-        }
     }
 
     /** All containers share the kernel's ARP table, in which each node has each other one. Empty if the cluster fits. */
@@ -330,13 +319,13 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root, Pa
                 .toList();
         Optional<List<String>> withheld = withheld(process);
         if (withheld.isEmpty()) {
-            return Requirement.unknown(CAPABILITIES, NOT_ON_THIS_HOST);
+            return Requirement.unknown(Requirement.CAPABILITIES, NOT_ON_THIS_HOST);
         }
         List<String> missing = needed.stream().filter(withheld.get()::contains).toList();
         return missing.isEmpty()
-                ? Requirement.met(CAPABILITIES, String.join(", ", needed))
+                ? Requirement.met(Requirement.CAPABILITIES, String.join(", ", needed))
                 : Requirement.missing(
-                        CAPABILITIES,
+                        Requirement.CAPABILITIES,
                         "The engine cannot grant nodes " + String.join(", ", missing)
                                 + ", because it runs without them itself.",
                         "Start the engine with these capabilities (a container: --privileged), or use another host.");

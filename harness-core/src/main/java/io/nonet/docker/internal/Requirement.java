@@ -8,6 +8,11 @@ package io.nonet.docker.internal;
  * @param remedy what to do about it; empty unless the state is {@link State#MISSING}
  */
 public record Requirement(String subject, State state, String found, String remedy) {
+    static final String KERNEL = "kernel";
+
+    static final String CAPABILITIES = "capabilities";
+
+
     public enum State {
         MET,
         /** This process cannot check it; a launch will show whether it is met. */

@@ -16,7 +16,6 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,20 +56,6 @@ final class Ryuk {
     private static boolean isStarted;
 
     private Ryuk() {}
-
-    /** The labels of everything that Ryuk is to remove when this process has ended. */
-    static Map<String, String> labels() {
-        Map<String, String> labels = new HashMap<>(DockerClientFactory.DEFAULT_LABELS);
-        labels.put(DockerClientFactory.TESTCONTAINERS_SESSION_ID_LABEL, DockerClientFactory.SESSION_ID);
-        return labels;
-    }
-
-    /** Adds Ryuk's labels to those of a container that is only of use while this process runs. Without Ryuk they do nothing. */
-    static Map<String, String> watching(Map<String, String> own) {
-        Map<String, String> all = labels();
-        all.putAll(own);
-        return all;
-    }
 
     /**
      * Starts Ryuk once in this process, unless Testcontainers' variable turns it off.

@@ -155,7 +155,7 @@ public final class SideContainer implements AutoCloseable {
             // The stop signal of the machine image is for a machine's init process.
             create.withName(fullName)
                     .withStopSignal("SIGTERM")
-                    .withLabels(Ryuk.watching(Map.of(Labels.CLUSTER, cluster)));
+                    .withLabels(RyukLabels.watching(Map.of(Labels.CLUSTER, cluster)));
             settings.accept(create);
             return new SideContainer(docker, fullName, create.exec().getId());
         } catch (DockerException e) {
@@ -184,7 +184,7 @@ public final class SideContainer implements AutoCloseable {
     void startWith(List<MachineFile> files, int owner, BooleanSupplier ready) {
         boolean started = false;
         try (InputStream archive = FileArchive.of(files, owner)) {
-            DockerMachine.unpack(docker, id, archive, "/");
+            TemporaryContainer.unpack(docker, id, archive, "/");
             docker.startContainerCmd(id).exec();
             Waiting.await("readiness of " + name)
                     .pollInterval(Duration.ofMillis(50))

@@ -23,6 +23,9 @@ import nonet.internal.com.github.dockerjava.api.model.Image;
  * ends with this process. Its methods throw a {@link MachineException} if they fail.
  */
 final class StoreContainer implements AutoCloseable {
+    static final String NAME = "the image store";
+
+
     /** Another container may have the lock while it deletes gigabytes. */
     static final Duration LIMIT = Duration.ofMinutes(10);
 
@@ -48,7 +51,7 @@ final class StoreContainer implements AutoCloseable {
             HostConfig host = Unconfined.host(Capability.SYS_ADMIN, Capability.NET_ADMIN)
                     .withNetworkMode("none")
                     .withBinds(binds);
-            return new StoreContainer(engine.docker, CommandContainer.start(engine, ImageStore.NAME, image, host));
+            return new StoreContainer(engine.docker, CommandContainer.start(engine, NAME, image, host));
         } catch (DockerException | IOException e) {
             throw failure("cannot start its container", e);
         }
@@ -64,7 +67,7 @@ final class StoreContainer implements AutoCloseable {
         words.addAll(arguments);
         ExecResult result = exec(limit, words);
         if (!result.succeeded()) {
-            throw new MachineException(ImageStore.NAME, command + " " + result.ending());
+            throw new MachineException(NAME, command + " " + result.ending());
         }
         return result.stdout();
     }
@@ -90,7 +93,7 @@ final class StoreContainer implements AutoCloseable {
 
     private static MachineException failure(String problem, Throwable cause) {
         return new MachineException(
-                ImageStore.NAME,
+                NAME,
                 problem + ": " + String.valueOf(cause.getMessage()).strip(),
                 cause);
     }

@@ -1,5 +1,6 @@
 package io.nonet.docker.internal;
 
+import java.io.InputStream;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.internal.Owner;
@@ -40,7 +41,7 @@ public final class TemporaryContainer implements AutoCloseable {
             }
             try (CreateContainerCmd create = docker.createContainerCmd(image)) {
                 create.withHostConfig(HostConfig.newHostConfig().withNetworkMode("none"));
-                create.withLabels(Ryuk.watching(Map.of(PROCESS, Owner.mark())));
+                create.withLabels(RyukLabels.watching(Map.of(PROCESS, Owner.mark())));
                 settings.accept(create);
                 container.id = create.exec().getId();
             } catch (RuntimeException e) {
@@ -74,5 +75,13 @@ public final class TemporaryContainer implements AutoCloseable {
             id = null;
         }
         hook.remove();
+    }
+
+    /** Unpacks a tar archive into an existing folder of a container. */
+    static void unpack(DockerClient docker, String container, InputStream archive, String folder) {
+        docker.copyArchiveToContainerCmd(container)
+                .withTarInputStream(archive)
+                .withRemotePath(folder)
+                .exec();
     }
 }

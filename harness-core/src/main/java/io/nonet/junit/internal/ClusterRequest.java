@@ -1,41 +1,22 @@
 package io.nonet.junit.internal;
 
-import io.nonet.topology.profiles.internal.FolderReader;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Keep;
-import io.nonet.cluster.internal.ResourcePath;
-import io.nonet.junit.Needs;
-import io.nonet.junit.NonetTest;
-import io.nonet.support.internal.FileErrors;
 import io.nonet.topology.Agent;
 import io.nonet.topology.ConfigurationFile;
 import io.nonet.topology.Driver;
-import io.nonet.topology.Layout;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Topology;
-import io.nonet.topology.TopologyException;
 import io.nonet.topology.versions.internal.VersionRange;
 import io.nonet.topology.Versions;
-import io.nonet.topology.file.TopologyFile;
 import io.nonet.topology.profiles.internal.AgentProfiles;
 import io.nonet.topology.names.internal.AllowList;
-import io.nonet.support.internal.Utf8;
-import java.io.CharConversionException;
-import java.io.IOException;
-import java.io.InputStream;
-import java.lang.reflect.AnnotatedElement;
-import java.net.URL;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
  * The topology and the options of the cluster that a JUnit test needs.
@@ -46,44 +27,15 @@ import org.junit.platform.commons.support.AnnotationSupport;
  * @param keep what to keep after the test
  * @param needs if there are any, a running cluster that meets them may have other nodes than the topology
  */
-public record ClusterRequest(Topology topology, boolean fresh, boolean moreServers, Keep keep, List<Needs> needs) {
+public record ClusterRequest(Topology topology, boolean fresh, boolean moreServers, Keep keep, List<Need> needs) {
     public ClusterRequest(Topology topology, boolean fresh, boolean moreServers, Keep keep) {
         this(topology, fresh, moreServers, keep, List.of());
     }
 
-    /**
-     * Reads a test's annotation.
-     *
-     * @throws EnvironmentUnusableException if its topology file cannot be read
-     * @throws TopologyException if the file or a version is wrong
-     */
-    public static ClusterRequest of(Class<?> test, NonetTest annotation) {
-        Topology inFile = topology(test, annotation.config(), annotation.like());
-        Topology.Builder builder = inFile.toBuilder()
-                .consul(inFile.hasConsul() && !annotation.noConsul())
-                .nomad(inFile.hasNomad() && !annotation.noNomad())
-                .acl(inFile.acl() || annotation.acl())
-                .plainApi(inFile.plainApi() || annotation.plainApi())
-                .connect(inFile.connect() || annotation.connect())
-                .vault(inFile.vault() || annotation.vault())
-                .offline(inFile.offline() || annotation.offline())
-                .allow(annotation.allow());
-        Topology topology =
-                (annotation.layout().isEmpty() ? builder : builder.layout(Layout.of(annotation.layout()))).build();
-        topology = annotation.consul().isEmpty() ? topology : topology.withVersion(Agent.CONSUL, annotation.consul());
-        topology = annotation.nomad().isEmpty() ? topology : topology.withVersion(Agent.NOMAD, annotation.nomad());
-        return new ClusterRequest(
-                topology, annotation.fresh(), annotation.moreServers(), annotation.keep(), needs(test));
-    }
-
-    public static List<Needs> needs(AnnotatedElement test) {
-        return AnnotationSupport.findAnnotation(test, Needs.class).stream().toList();
-    }
-
     /** What a topology lacks of these needs, each such as {@code 3 Nomad clients}. */
-    static List<String> lacks(List<Needs> needs, Topology found) {
+    public static List<String> lacks(List<Need> needs, Topology found) {
         List<String> lacks = new ArrayList<>();
-        for (Needs need : needs) {
+        for (Need need : needs) {
             if (need.consul() && !found.hasConsul()) {
                 lacks.add("Consul");
             }
@@ -114,49 +66,6 @@ public record ClusterRequest(Topology topology, boolean fresh, boolean moreServe
         return topology.datacenter(client).equals("dc1")
                 && client.client().pool().isEmpty()
                 && topology.drivers(client).contains(Driver.RAW_EXEC);
-    }
-
-    /** Reads {@code config}: a resource relative to the class, or else a file. Nine nodes if both are empty. */
-    static Topology topology(Class<?> test, String config, String like) {
-        if (config.isEmpty()) {
-            return like.isEmpty() ? Topology.nineNodes() : like(test, like, List.of());
-        }
-        String folder = config.substring(0, config.lastIndexOf('/') + 1);
-        UnaryOperator<String> beside = named -> named.startsWith("/") ? named : folder + named;
-        UnaryOperator<String> files = named -> text(test, beside.apply(named));
-        String text = text(test, config);
-        List<String> values = TopologyFile.likeVars(config, text, files);
-        return TopologyFile.parse(
-                config,
-                text,
-                files,
-                inFile -> (like.isEmpty() ? inFile.map(beside) : Optional.of(like))
-                        .map(named -> like(test, named, values)));
-    }
-
-    private static Topology like(Class<?> test, String folder, List<String> values) {
-        URL resource = test.getResource(folder);
-        if (resource == null) {
-            return FolderReader.installed().read(Path.of(folder), folder, values);
-        }
-        return ResourcePath.read(resource, path -> FolderReader.installed().read(path, folder, values));
-    }
-
-    private static String text(Class<?> test, String config) {
-        Path file = Path.of(config).toAbsolutePath();
-        try (InputStream resource = test.getResourceAsStream(config)) {
-            return Utf8.decode(resource == null ? Files.readAllBytes(file) : resource.readAllBytes());
-        } catch (CharConversionException e) {
-            throw new TopologyException(config, "text in UTF-8", "other bytes").saying(FileErrors.reason(e));
-        } catch (IOException e) {
-            throw new EnvironmentUnusableException(
-                    "Cannot read the topology " + config + " of " + test.getName()
-                            + ": there is no such resource next to"
-                            + " the class or, with a leading slash, on the classpath, and no readable file " + file
-                            + ": " + FileErrors.reason(e),
-                    "Correct config in @NonetTest.",
-                    e);
-        }
     }
 
     /**
@@ -203,12 +112,12 @@ public record ClusterRequest(Topology topology, boolean fresh, boolean moreServe
         }
     }
 
-    static VersionRange versions(Scenario scenario, Agent agent) {
+    public static VersionRange versions(Scenario scenario, Agent agent) {
         return new VersionRange(agent == Agent.CONSUL ? scenario.consul() : scenario.nomad());
     }
 
     /** The differences between a running cluster and the request. Its name, its network and additional drivers do not matter. */
-    List<String> differences(Topology found) {
+    public List<String> differences(Topology found) {
         List<String> differences = needs.isEmpty() ? otherNodes(found) : new ArrayList<>();
         lacks(needs, found).forEach(lack -> differences.add("it needs " + lack));
         if (topology.acl() && !found.acl()) {

@@ -1,6 +1,5 @@
 package io.nonet.junit.internal;
 
-import io.nonet.junit.Story;
 import io.nonet.observe.Judged;
 import io.nonet.observe.Observation.RunFinished;
 import io.nonet.observe.Verdict;
@@ -16,7 +15,7 @@ public final class VacuousScenarioError extends AssertionError implements Judged
     public VacuousScenarioError(String premise, Throwable cause) {
         super(
                 "This run " + RunFinished.PROVES_NOTHING + ", because its precondition '" + premise + "' did not hold: "
-                        + Story.reason(cause),
+                        + FailureWords.reason(cause),
                 cause);
     }
 

@@ -1,5 +1,7 @@
 package io.nonet.observe.internal;
 
+import io.nonet.observe.files.internal.RunFileException;
+import io.nonet.observe.files.internal.OwnerOnly;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Observations;
 import io.nonet.observe.TimedObservation;

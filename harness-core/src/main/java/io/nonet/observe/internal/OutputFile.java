@@ -1,5 +1,6 @@
 package io.nonet.observe.internal;
 
+import io.nonet.observe.files.internal.OwnerOnly;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 

@@ -1,5 +1,7 @@
 package io.nonet.observe.internal;
 
+import io.nonet.observe.files.internal.RunFileException;
+import io.nonet.observe.files.internal.OwnerOnly;
 import io.nonet.support.internal.FileErrors;
 import io.nonet.observe.Observation.RunFinished;
 import io.nonet.observe.Observation.RunStarted;

@@ -1,5 +1,6 @@
 package io.nonet.observe.internal;
 
+import io.nonet.observe.files.internal.RunFileException;
 import io.nonet.support.internal.FileErrors;
 import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonProcessingException;

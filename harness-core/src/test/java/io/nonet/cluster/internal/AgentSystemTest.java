@@ -146,7 +146,7 @@ class AgentSystemTest {
     /** Three servers that answer with the values of the test. */
     private final class TestingSystem extends AgentSystem {
         TestingSystem(Cluster cluster) {
-            super(cluster, Agent.CONSUL);
+            super(cluster, Agent.CONSUL, new ConsulControl(cluster), new SeenLeaders(), (_, _) -> false);
         }
 
         @Override
@@ -162,8 +162,8 @@ class AgentSystemTest {
         }
 
         @Override
-        Self self(NodeSpec node) {
-            return new Self("1.14.3", Optional.ofNullable(rafts.get(node.name())));
+        AgentStatus self(NodeSpec node) {
+            return new AgentStatus("1.14.3", Optional.ofNullable(rafts.get(node.name())));
         }
     }
 }

@@ -108,7 +108,7 @@ class NewerVaultTest {
         RunningCluster.of(cluster).directory()
                 .writeTokens(
                         Map.of(TokenNames.VAULT_OPERATOR, "a-root-token", TokenNames.NOMAD_IN_VAULT, "another-token"));
-        return cluster.vault();
+        return RunningCluster.of(cluster).clusterVault();
     }
 
     private record Served(NodeSpec node, URI vault) implements PartialMachine {

@@ -260,7 +260,7 @@ class ReadinessTest {
     /** The three Consul servers. Each sees the members that the test says. */
     private final class GossipingServers extends AgentSystem {
         GossipingServers(Cluster cluster) {
-            super(cluster, Agent.CONSUL);
+            super(cluster, Agent.CONSUL, new ConsulControl(cluster), new SeenLeaders(), (_, _) -> false);
         }
 
         @Override

@@ -117,7 +117,7 @@ class SlowAgentsTest {
 
     private final class SlowSystem extends AgentSystem {
         SlowSystem() {
-            super(cluster, Agent.CONSUL);
+            super(cluster, Agent.CONSUL, new ConsulControl(cluster), new SeenLeaders(), (_, _) -> false);
         }
 
         @Override

@@ -81,7 +81,7 @@ class ImageMakerTest {
 
     @Test
     void pullsFromTheTeamsRepositoryWithItsLoginAndBuildsNothing() {
-        environment.put(ImageMaker.REPOSITORY, REPOSITORY);
+        environment.put(Labels.REPOSITORY, REPOSITORY);
         environment.put(
                 "DOCKER_AUTH_CONFIG",
                 "{\"auths\": {\"registry.example.com\": {\"username\": \"ci\", \"password\": \"SECRET\"}}}");
@@ -101,7 +101,7 @@ class ImageMakerTest {
     @ParameterizedTest
     @ValueSource(strings = {"manifest unknown", "denied: requested access to the resource is denied"})
     void buildsWhatTheRepositoryLacksAndNamesItForAPush(String answer) {
-        environment.put(ImageMaker.REPOSITORY, REPOSITORY);
+        environment.put(Labels.REPOSITORY, REPOSITORY);
         engine.answers(PULL, 404, answer);
 
         provide();
@@ -116,7 +116,7 @@ class ImageMakerTest {
         "dial tcp: connection refused, reaches this registry"
     })
     void buildsNothingIfTheRepositoryMayHaveTheImage(String answer, String remedy) {
-        environment.put(ImageMaker.REPOSITORY, REPOSITORY);
+        environment.put(Labels.REPOSITORY, REPOSITORY);
         engine.answers(PULL, 500, answer);
 
         assertThatThrownBy(this::provide).hasMessageContainingAll(answer, remedy);
@@ -127,9 +127,9 @@ class ImageMakerTest {
     @ValueSource(
             strings = {"team/nonet:latest", "https://registry.example.com/nonet", "registry.example.com/Team/nonet"})
     void refusesASettingThatIsNoRepository(String value) {
-        environment.put(ImageMaker.REPOSITORY, value);
+        environment.put(Labels.REPOSITORY, value);
 
-        assertThatThrownBy(this::provide).hasMessageContainingAll(ImageMaker.REPOSITORY, value);
+        assertThatThrownBy(this::provide).hasMessageContainingAll(Labels.REPOSITORY, value);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.nonet.observe.internal;
 
+import io.nonet.observe.files.internal.RunFileException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,5 +1,7 @@
 package io.nonet.scenarios.assertions;
 
+import io.nonet.jobs.internal.running.SubmittedJob;
+import io.nonet.jobs.internal.running.ClusterJob;
 import io.nonet.cluster.internal.RunningCluster;
 import static java.util.Objects.requireNonNull;
 
@@ -18,7 +20,6 @@ import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.scenarios.workload.AllocationHealth;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.scenarios.workload.SubmittedJobs;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -102,7 +103,7 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
     }
 
     private List<AllocationHealth> health(JobVersion version) {
-        return SubmittedJobs.of(actual.cluster(), version.spec(), version.model()).health().stream()
+        return new ClusterJob(actual.cluster(), version.spec(), version.model()).health().stream()
                 .map(one -> new AllocationHealth(
                         one.allocation(),
                         Stream.concat(version.otherVersion(one.allocation()).stream(), one.shortcomings().stream())
@@ -432,7 +433,7 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
 
     private <T> String listed(List<T> allocations, Function<T, String> description) {
         if (allocations.isEmpty()) {
-            return SubmittedJobs.model(actual).isParent()
+            return SubmittedJob.of(actual).model().isParent()
                     ? "  (only the job that dispatch() returns has allocations)"
                     : "  (no allocations)";
         }

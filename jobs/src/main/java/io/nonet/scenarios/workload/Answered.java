@@ -26,12 +26,12 @@ public record Answered(String target, long startNanos, Duration latency, String 
     }
 
     /** Makes the result for a request that could not be sent, since Consul listed no instance. */
-    static Answered withoutInstance(long startNanos) {
+    public static Answered withoutInstance(long startNanos) {
         return new Answered(NO_TARGET, startNanos, Duration.ZERO, "", Optional.of("no instance"));
     }
 
     /** Masks the whole body first, since no mask finds a secret that is cut. */
-    Answered shortenedIfFailed(Redaction redaction) {
+    public Answered shortenedIfFailed(Redaction redaction) {
         if (!isFailure()) {
             return this;
         }
@@ -42,7 +42,7 @@ public record Answered(String target, long startNanos, Duration latency, String 
         return new Answered(target, startNanos, latency, start, error);
     }
 
-    long endNanos() {
+    public long endNanos() {
         return startNanos + latency.toNanos();
     }
 

@@ -1,5 +1,6 @@
 package io.nonet.scenarios.workload;
 
+import io.nonet.support.internal.Resources;
 import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.chaos.Fault;
 import io.nonet.chaos.Injection;
@@ -11,7 +12,6 @@ import io.nonet.cluster.Cluster;
 import io.nonet.junit.Story;
 import io.nonet.observe.Bound;
 import io.nonet.operator.Operator;
-import io.nonet.scenarios.workload.internal.ShippedJobFiles;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
@@ -98,8 +98,8 @@ public interface ClusterStory {
 
     /** One of the jobs in this artifact, such as {@code web}, for the datacenters, pools and drivers of the cluster's clients. */
     default JobSpec shipped(String job) {
-        return ShippedJobs.fit(
-                JobParser.of(ShippedJobFiles.read(job)).parse(cluster().nomad()), cluster());
+        String text = Resources.text(ClusterStory.class, "/jobs/" + job + ".nomad");
+return ShippedJobs.fit(cluster().nomad().jobs().parse(text, false), cluster());
     }
 
     /** Runs a job as a step; see {@link RunningJob#run(Cluster, JobSpec)}. */

@@ -1,14 +1,11 @@
 package io.nonet.scenarios.workload;
 
+import io.nonet.jobs.internal.input.Maps;
 import static java.util.Objects.requireNonNull;
 
-import io.nonet.client.nomad.JobSpec;
-import io.nonet.cluster.Cluster;
-import io.nonet.jobs.internal.outline.OwnBuilds;
-import io.nonet.jobs.internal.outline.Reading;
 import io.nonet.support.internal.FileErrors;
-import io.nonet.scenarios.workload.internal.ParserLimits;
-import io.nonet.scenarios.workload.internal.ValuesFile;
+import io.nonet.jobs.internal.input.ParserLimits;
+import io.nonet.jobs.internal.input.ValuesFile;
 import io.nonet.support.internal.Utf8;
 import java.io.CharConversionException;
 import java.io.IOException;
@@ -26,36 +23,40 @@ import org.jspecify.annotations.Nullable;
 /**
  * A job file: HCL, or the JSON that {@code nomad job run -output} prints. Immutable.
  */
-public final class JobFile {
+public class JobFile {
+
+    /** A file is held in memory while it is copied. */
+    private static final long MOST_MEGABYTES = 500;
+
+
     private final String name;
     private final String hcl;
     private final Optional<Path> path;
     private final Map<String, String> variables;
     private final List<Path> variableFiles;
     private final JobNeeds needs;
+private final Map<String, Path> artifacts;
+private final Map<String, String> images;
 
-    /** How Nonet reads it. */
-    final Reading reading;
-
-    JobFile(
+    protected JobFile(
             String name,
             String hcl,
             Optional<Path> path,
             Map<String, String> variables,
             List<Path> variableFiles,
             JobNeeds needs,
-            Reading reading) {
+            Map<String, Path> artifacts, Map<String, String> images) {
         this.name = requireNonNull(name, "name");
         this.hcl = requireNonNull(hcl, "hcl");
         this.path = requireNonNull(path, "path");
         this.variables = Map.copyOf(variables);
         this.variableFiles = List.copyOf(variableFiles);
         this.needs = requireNonNull(needs, "needs");
-        this.reading = reading;
+        this.artifacts = Map.copyOf(artifacts); this.images = Map.copyOf(images);
     }
 
     private JobFile(String name, String hcl, Optional<Path> path) {
-        this(name, hcl, path, Map.of(), List.of(), JobNeeds.NONE, Reading.USUAL);
+        this(name, hcl, path, Map.of(), List.of(), JobNeeds.NONE, Map.of(), Map.of());
     }
 
     /** A job file without variables and functions that read files. */
@@ -80,9 +81,9 @@ public final class JobFile {
                             + " read only once; save it to a file first");
         }
         try {
-            ParserLimits.requireSize(file.toString(), Files.size(file));
+            new ParserLimits(JobFileException::new).requireSize(file.toString(), Files.size(file));
             GradleInputs.require(file);
-            String hcl = ValuesFile.asNomadReads(file.toString(), Utf8.decode(Files.readAllBytes(file)));
+            String hcl = new ValuesFile(JobFileException::new).asNomadReads(file.toString(), Utf8.decode(Files.readAllBytes(file)));
             if (hcl.isBlank()) {
                 throw new JobFileException(file + ": expected a job in HCL, found an empty file");
             }
@@ -105,8 +106,8 @@ public final class JobFile {
     public static JobFile read(String name, InputStream stream, Path folder) {
         try {
             byte[] bytes = stream.readNBytes(ParserLimits.LARGEST + 1);
-            ParserLimits.requireSize(name, bytes.length);
-            String hcl = ValuesFile.asNomadReads(name, Utf8.decode(bytes));
+            new ParserLimits(JobFileException::new).requireSize(name, bytes.length);
+            String hcl = new ValuesFile(JobFileException::new).asNomadReads(name, Utf8.decode(bytes));
             if (hcl.isBlank()) {
                 throw new JobFileException(name + ": expected a job in HCL or JSON, found nothing");
             }
@@ -120,7 +121,7 @@ public final class JobFile {
     public JobFile withVariable(String variable, String value) {
         Map<String, String> more = new HashMap<>(variables);
         more.put(variable, value);
-        return new JobFile(name, hcl, path, more, variableFiles, needs, reading);
+        return changedTo(new JobFile(name, hcl, path, more, variableFiles, needs, artifacts, images));
     }
 
     /** A copy with a file of variables, as with {@code nomad job run -var-file}. */
@@ -128,10 +129,10 @@ public final class JobFile {
         if (!Files.isRegularFile(file)) {
             throw new JobFileException(file + ": no such variable file");
         }
-        ParserLimits.requireDepth(file.toString(), ValuesFile.asNomadReads(file.toString(), ValuesFile.asSaved(file)));
+        new ParserLimits(JobFileException::new).requireDepth(file.toString(), new ValuesFile(JobFileException::new).asNomadReads(file.toString(), new ValuesFile(JobFileException::new).asSaved(file)));
         List<Path> more = new ArrayList<>(variableFiles);
         more.add(file.toAbsolutePath());
-        return new JobFile(name, hcl, path, variables, more, needs, reading);
+        return changedTo(new JobFile(name, hcl, path, variables, more, needs, artifacts, images));
     }
 
     /**
@@ -141,43 +142,22 @@ public final class JobFile {
      * @param artifact a part of the file name in the artifact's {@code source}, such as {@code orders} for {@code orders-1.4.jar}
      * @throws JobFileException if there is no such file, or it has more than 500 MB
      */
-    public JobFile withArtifact(String artifact, Path file) {
-        OwnArtifacts.requireUsable(file);
-        OwnBuilds builds = reading.builds();
-        return JobSource.withReading(
-                this,
-                reading.with(new OwnBuilds(
-                        JobNeeds.merged(builds.artifacts(), Map.of(artifact, file.toAbsolutePath())),
-                        builds.images())));
-    }
+public JobFile withArtifact(String artifact, Path file) {
+requireUsable(file);
+return changedTo(new JobFile(name, hcl, path, variables, variableFiles, needs, Maps.merged(artifacts, Map.of(artifact, file.toAbsolutePath())), images));
+}
 
     /**
      * A copy whose tasks run an image of your Docker engine in place of one that the file names.
      *
      * @param image a part of the name in the file, such as {@code orders} for {@code registry.example/orders:1.4}
      */
-    public JobFile withImage(String image, String own) {
-        OwnBuilds builds = reading.builds();
-        return JobSource.withReading(
-                this,
-                reading.with(new OwnBuilds(builds.artifacts(), JobNeeds.merged(builds.images(), Map.of(image, own)))));
-    }
+public JobFile withImage(String image, String own) {
+return changedTo(new JobFile(name, hcl, path, variables, variableFiles, needs, artifacts, Maps.merged(images, Map.of(image, own))));
+}
 
     public JobFile withNeeds(JobNeeds newNeeds) {
-        return new JobFile(name, hcl, path, variables, variableFiles, newNeeds, reading);
-    }
-
-    /**
-     * Has Nomad parse the file, with its variables and the files that it reads.
-     *
-     * <p>A Nomad server does that with {@code nomad job run -output}, so by the cluster's own version of Nomad. The files that it
-     * reads are copied there for that time, readable by root only. From now on the run hides the values that were given for the job.
-     *
-     * @throws JobFileException if the file is wrong, with Nomad's message, the line, and the version that it needs; or if it
-     *     reads more than 2000 files or 8 MB
-     */
-    public JobSpec parse(Cluster cluster) {
-        return JobParser.of(this).parse(cluster);
+        return changedTo(new JobFile(name, hcl, path, variables, variableFiles, newNeeds, artifacts, images));
     }
 
     /** The file's name in messages, such as its path. */
@@ -220,8 +200,9 @@ public final class JobFile {
         return values().hashCode();
     }
 
-    private List<Object> values() {
-        return List.of(name, hcl, path, variables, variableFiles, needs, reading);
+    /** What two equal files have in common. */
+protected List<Object> values() {
+        return List.of(name, hcl, path, variables, variableFiles, needs, artifacts, images);
     }
 
     /** Shows only the file's name: its text and its variables may hold secrets. */
@@ -229,4 +210,26 @@ public final class JobFile {
     public String toString() {
         return "JobFile[" + name + "]";
     }
+
+/** The files of {@link #withArtifact}, by the artifacts that they replace. */
+public Map<String, Path> artifacts() { return artifacts; }
+
+/** The images of {@link #withImage}, by the images that they replace. */
+public Map<String, String> images() { return images; }
+
+/** Each changed copy passes here, so that a subclass of Nonet's can keep what it has added. */
+protected JobFile changedTo(JobFile copy) { return copy; }
+
+    private static void requireUsable(Path file) {
+        if (!Files.isRegularFile(file)) {
+            throw new JobFileException(
+                    file + ": no such file for an artifact\n  What to do: build it first. Maven makes a jar after"
+                            + " the unit tests, so a test that needs it must run with Failsafe.");
+        }
+        if (file.toFile().length() > MOST_MEGABYTES << 20) {
+            throw new JobFileException(
+                    file + ": an artifact may have " + MOST_MEGABYTES + " MB; put a larger one into an image");
+        }
+    }
+
 }

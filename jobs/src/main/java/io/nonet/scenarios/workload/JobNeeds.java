@@ -1,16 +1,13 @@
 package io.nonet.scenarios.workload;
 
-import io.nonet.client.nomad.Namespaces;
-import io.nonet.cluster.Cluster;
-import io.nonet.jobs.internal.KeptData;
+import io.nonet.jobs.internal.input.Maps;
 import io.nonet.jobs.internal.model.Mounts;
-import io.nonet.scenarios.workload.internal.ValuesFile;
+import io.nonet.jobs.internal.input.ValuesFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * What a job needs in the cluster, such as Consul keys and host volumes. It is set up before the job is planned. Keys and variables are
@@ -45,7 +42,7 @@ public record JobNeeds(
             VaultNeeds.NONE,
             MeshNeeds.NONE);
 
-    static final Path EMPTY = Path.of("");
+    public static final Path EMPTY = Path.of("");
     /** @throws JobFileException if the name of a host volume has other characters than allowed */
     public JobNeeds {
         consulKeys = Map.copyOf(consulKeys);
@@ -62,7 +59,7 @@ public record JobNeeds(
         });
     }
 
-    static void requireVolumeName(String name) {
+    public static void requireVolumeName(String name) {
         if (!name.matches("[A-Za-z0-9_-][A-Za-z0-9_.-]*(\\[\\d+])?|/\\P{Cc}+")) {
             throw new JobFileException("Host volume '" + name
                     + "': expected a name of letters, digits, dots, dashes and underscores, or an absolute path");
@@ -79,12 +76,12 @@ public record JobNeeds(
      * @throws JobFileException if the file has another format
      */
     public JobNeeds withConsulKeys(Path file) {
-        return withConsulKeys(ValuesFile.consulKeys(file));
+        return withConsulKeys(new ValuesFile(JobFileException::new).consulKeys(file));
     }
 
-    JobNeeds withConsulKeys(Map<String, String> more) {
+    public JobNeeds withConsulKeys(Map<String, String> more) {
         return new JobNeeds(
-                merged(consulKeys, more),
+                Maps.merged(consulKeys, more),
                 nomadVariables,
                 hostVolumes,
                 registry,
@@ -110,12 +107,12 @@ public record JobNeeds(
      * @throws JobFileException if the file has another format
      */
     public JobNeeds withNomadVariables(Path file) {
-        return withNomadVariables(ValuesFile.nomadVariables(file));
+        return withNomadVariables(new ValuesFile(JobFileException::new).nomadVariables(file));
     }
 
-    JobNeeds withNomadVariables(Map<String, Map<String, String>> more) {
+    public JobNeeds withNomadVariables(Map<String, Map<String, String>> more) {
         Map<String, Map<String, String>> all = new LinkedHashMap<>(nomadVariables);
-        more.forEach((path, items) -> all.merge(path, items, JobNeeds::merged));
+        more.forEach((path, items) -> all.merge(path, items, Maps::merged));
         return new JobNeeds(consulKeys, all, hostVolumes, registry, dispatch, sharing, standIns, vault, mesh);
     }
 
@@ -131,7 +128,7 @@ public record JobNeeds(
         return new JobNeeds(
                 consulKeys,
                 nomadVariables,
-                merged(hostVolumes, Map.of(Mounts.normalize(name), folder)),
+                Maps.merged(hostVolumes, Map.of(Mounts.normalize(name), folder)),
                 registry,
                 dispatch,
                 sharing,
@@ -157,7 +154,7 @@ public record JobNeeds(
                 hostVolumes,
                 registry,
                 dispatch,
-                merged(sharing, Map.of(Mounts.normalize(name), kind)),
+                Maps.merged(sharing, Map.of(Mounts.normalize(name), kind)),
                 standIns,
                 vault,
                 mesh);
@@ -180,34 +177,6 @@ public record JobNeeds(
     /** What was asked for, or else {@code EACH}; Nonet may then put the host volume of a single instance on one client. */
     public Sharing sharingOf(String name) {
         return sharing.getOrDefault(name, Sharing.EACH);
-    }
-
-    static <T> Map<String, T> merged(Map<String, T> some, Map<String, T> more) {
-        Map<String, T> all = new LinkedHashMap<>(some);
-        all.putAll(more);
-        return all;
-    }
-
-    /** Provides the keys, variables and the mesh's settings in a cluster, and creates the job's namespace if it is missing. */
-    void setUp(Cluster cluster, String namespace, KeptData data) {
-        if (!namespace.equals(Namespaces.DEFAULT)
-                && !cluster.nomad().namespaces().list().contains(namespace)) {
-            cluster.nomad().namespaces().create(namespace);
-        }
-        consulKeys.forEach((key, value) -> data.putValue(
-                KeptData.KEY + key,
-                "Consul",
-                value,
-                () -> cluster.consul().kv().get(key).isPresent(),
-                () -> cluster.consul().kv().put(key, value)));
-        var variables = cluster.nomad().inNamespace(namespace).variables();
-        nomadVariables.forEach((path, items) -> data.putValue(
-                KeptData.VARIABLE + path,
-                namespace,
-                new TreeMap<>(items),
-                () -> variables.read(path).isPresent(),
-                () -> variables.put(path, items)));
-        mesh.setUp(cluster);
     }
 
     /** Names only: values may be secrets. */
@@ -235,7 +204,7 @@ public record JobNeeds(
      * @param proxy for HTTP and HTTPS, such as {@code http://proxy.example:3128}
      */
     public record Registry(Optional<String> mirror, Optional<Path> login, Optional<String> proxy) {
-        boolean isGiven() {
+        public boolean isGiven() {
             return mirror.isPresent() || login.isPresent() || proxy.isPresent();
         }
 

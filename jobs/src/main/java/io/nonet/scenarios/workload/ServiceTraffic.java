@@ -1,299 +1,21 @@
 package io.nonet.scenarios.workload;
 
-import static io.nonet.scenarios.workload.Polling.READY_AGAIN;
-import static io.nonet.scenarios.workload.Polling.SOON;
-import static io.nonet.scenarios.workload.Polling.await;
-import static java.util.Objects.requireNonNull;
-
-import io.nonet.chaos.internal.workload.RepeatedWork;
-import io.nonet.client.ClientException;
-import io.nonet.cluster.Cluster;
-import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.cluster.MachineException;
-import io.nonet.cluster.internal.StalledConnectionError;
-import io.nonet.jobs.internal.discovery.Instance;
-import io.nonet.jobs.internal.discovery.NomadService;
-import io.nonet.jobs.internal.relay.Relay;
-import io.nonet.observe.Observation.Request;
-import io.nonet.observe.Outcome;
-import io.nonet.observe.Timeline;
-import io.nonet.scenarios.workload.ServiceClient.Target;
-import io.nonet.scenarios.workload.internal.Instances;
-import java.io.IOException;
-import java.net.URI;
-import java.time.Duration;
-import java.util.Collections;
-import java.util.Comparator;
-import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.IntSupplier;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import org.awaitility.core.ConditionTimeoutException;
-
+import java.util.List;
+import java.time.Duration;
 /**
  * Several clients that send requests to a service, one after the other, until they are stopped. Each request is recorded.
  *
  * <p>Requests are never repeated: each one without a good answer counts as failed. Safe for use by several threads.
  */
-public final class ServiceTraffic implements AutoCloseable {
-    private static final int CLIENTS = 4;
-    /** Pause between an answer and the next request: some ninety requests a second in all. */
-    private static final Duration PAUSE = Duration.ofMillis(40);
-    /** Pause between two lookups of a service in Nomad. It is well below any useful {@code shutdown_delay}. */
-    private static final Duration LOOKUP_PAUSE = Duration.ofMillis(200);
-
-    private final String service;
-    private final Timeline timeline;
-    /** Stops the relay, and the search for instances. */
-    private final Runnable stopDiscovery;
-
-    private final RepeatedWork sending;
-    private final ConcurrentLinkedQueue<Answered> requests = new ConcurrentLinkedQueue<>();
-    /** The clients that wait for an answer, with the start of their request. */
-    private final Map<String, Long> waiting = new ConcurrentHashMap<>();
-
-    /** How many requests it takes until each instance has got one; 0 for the caller's own clients. */
-    private final IntSupplier round;
-
-    private volatile boolean isClosed;
-
-    /** Present for the traffic of a {@link RunningJob}. */
-    private Optional<RunningJob> job = Optional.empty();
-
-    private Optional<ChangesUnderWay> changes = Optional.empty();
-
-    /** What Nomad had not finished when the clients were stopped. */
-    private volatile Optional<String> cutShort = Optional.empty();
-
-    private ServiceTraffic(
-            String service,
-            Timeline timeline,
-            Duration pause,
-            List<Client> clients,
-            IntSupplier round,
-            Runnable stopDiscovery) {
-        this.round = round;
-        this.service = service;
-        this.timeline = timeline;
-        this.stopDiscovery = stopDiscovery;
-        this.sending = RepeatedWork.start(
-                pause,
-                IntStream.range(0, clients.size())
-                        .<Runnable>mapToObj(i -> () -> send("client " + i, clients.get(i)))
-                        .toList());
-    }
-
-    private ServiceTraffic(
-            String service,
-            Supplier<Optional<Target>> nextTarget,
-            Optional<Relay> relay,
-            TrafficRequest request,
-            Timeline timeline,
-            IntSupplier instances,
-            Runnable stopDiscovery) {
-        this(
-                service,
-                timeline,
-                PAUSE,
-                Stream.generate(() -> new ServiceClient(nextTarget, relay, ServiceClient.CALL_TIMEOUT))
-                        .limit(CLIENTS)
-                        .<Client>map(client -> new HttpClient(client, request, timeline))
-                        .toList(),
-                () -> Math.max(CLIENTS, instances.getAsInt()),
-                stopDiscovery);
-    }
-
-    private record HttpClient(ServiceClient client, TrafficRequest what, Timeline timeline) implements Client {
-        @Override
-        public Answered request(long startNanos) {
-            return client.request(what, startNanos, timeline::nanos).shortenedIfFailed(timeline.redaction());
-        }
-
-        @Override
-        public String operation() {
-            return what.method().toLowerCase(Locale.ROOT);
-        }
-    }
-
-    /** A client of a service, in any protocol. */
-    public interface Client {
-        /**
-         * Sends one request, and waits for its answer or its time limit.
-         *
-         * @param startNanos now, on the timeline
-         */
-        Answered request(long startNanos);
-
-        /** What it does, for the run file. */
-        default String operation() {
-            return "get";
-        }
-
-        /** Is asked after each pause whether it sends a request, or pauses once more. */
-        default boolean takesTurn() {
-            return true;
-        }
-    }
-
-    /**
-     * Clients of your own, each in its own thread.
-     *
-     * @param pause between a client's answer and its next request
-     */
-    public static ServiceTraffic of(String service, List<Client> clients, Duration pause, Timeline timeline) {
-        return new ServiceTraffic(service, timeline, pause, clients, () -> 0, () -> {});
-    }
-
-    /** Like {@link #discovering(Cluster, String, String)}, with the path {@code /}. */
-    public static ServiceTraffic discovering(Cluster cluster, String service) {
-        return discovering(cluster, service, "/");
-    }
-
-    /**
-     * Clients that find the service's instances in Consul, and send requests to one after the other on the cluster's network.
-     *
-     * @param service the name in Consul; without a healthy instance the first requests fail
-     * @param path the path to request, such as {@code /health}
-     */
-    public static ServiceTraffic discovering(Cluster cluster, String service, String path) {
-        return discovering(cluster, service, TrafficRequest.of("GET", path), Optional.empty());
-    }
-
-    static ServiceTraffic discovering(
-            Cluster cluster, String service, TrafficRequest request, Optional<RunningJob> job) {
-        cluster.timeline().keepSecret(request.secrets());
-        Instances instances = Instances.follow(cluster.consul(), service, cluster.timeline());
-        ServiceTraffic traffic = inTurns(
-                cluster,
-                service,
-                request,
-                () -> instances.now().stream()
-                        .filter(request::mayGoTo)
-                        .map(Instance::of)
-                        .toList(),
-                instances::close);
-        traffic.job = job;
-        traffic.changes = job.map(own -> new ChangesUnderWay(
-                own,
-                service,
-                allocation -> instances.everHad(
-                        listed -> Instance.of(listed).allocation().equals(allocation.id()))));
-        return traffic;
-    }
-
-    /** Like {@link #discovering(Cluster, String)}, for a service with checks and the provider {@code nomad}. */
-    public static ServiceTraffic discoveringInNomad(Cluster cluster, String service) {
-        NomadService listed = new NomadService(service, instance -> true);
-        AtomicReference<List<Instance>> passing = new AtomicReference<>(List.of());
-        Runnable lookUp = () -> {
-            List<Instance> all = listed.list(cluster.nomad());
-            all.forEach(instance -> listed.readChecks(cluster.nomad(), instance));
-            passing.set(all.stream().filter(listed::passes).toList());
-        };
-        lookUp.run();
-        RepeatedWork polling = RepeatedWork.start(LOOKUP_PAUSE, List.of(lookUp));
-        return inTurns(cluster, service, TrafficRequest.GET, () -> requireNonNull(passing.get()), polling::close);
-    }
-
-    /** Starts clients that ask one instance after the other, through a relay to the cluster's network. */
-    private static ServiceTraffic inTurns(
-            Cluster cluster,
-            String service,
-            TrafficRequest request,
-            Supplier<List<Instance>> passing,
-            Runnable stopLookups) {
-        AtomicLong turn = new AtomicLong();
-        Supplier<Optional<Target>> nextTarget = () -> {
-            List<Instance> now = passing.get();
-            return now.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(Target.of(now.get((int) (turn.getAndIncrement() % now.size())), request.path()));
-        };
-        Relay relay;
-        try {
-            relay = Relay.start(cluster);
-        } catch (RuntimeException | Error e) {
-            stopLookups.run();
-            throw e;
-        }
-        return new ServiceTraffic(
-                service,
-                nextTarget,
-                Optional.of(relay),
-                request,
-                cluster.timeline(),
-                () -> passing.get().size(),
-                () -> {
-                    try (relay) {
-                        stopLookups.run();
-                    }
-                });
-    }
-
-    /** Clients of a load balancer at this address of the host, such as {@code http://127.0.0.1:32768/}. */
-    public static ServiceTraffic at(URI loadBalancer, String service, Timeline timeline) {
-        Target target = new Target(loadBalancer.getAuthority(), loadBalancer.toString());
-        return new ServiceTraffic(
-                service, () -> Optional.of(target), Optional.empty(), TrafficRequest.GET, timeline, () -> 1, () -> {});
-    }
-
-    private void send(String name, Client client) {
-        if (!client.takesTurn()) {
-            return;
-        }
-        long start = timeline.nanos();
-        waiting.put(name, start);
-        Answered answer = client.request(start);
-        requests.add(answer);
-        waiting.remove(name);
-        timeline.record(new Request(
-                name,
-                client.operation(),
-                answer.target(),
-                Optional.of(service),
-                Optional.of('"'
-                        + timeline.redaction()
-                                .apply(answer.body())
-                                .strip()
-                                .replace("\\", "\\\\")
-                                .replace("\"", "\\\"")
-                        + '"'),
-                answer.isFailure() ? Outcome.FAIL : Outcome.OK,
-                start,
-                answer.latency(),
-                answer.error()));
-    }
-
-    /**
+public interface ServiceTraffic extends AutoCloseable {
+/**
      * Waits until each instance has got one more request, and all that are under way then have ended. So an instance that has just stopped
      * answering is noticed. Requests without an answer fail after 3 s.
      */
-    public void awaitAnswers() {
-        long begin = timeline.nanos();
-        int needed = round.getAsInt();
-        await(
-                        "a request to each instance",
-                        ServiceClient.CALL_TIMEOUT.multipliedBy(needed).plus(SOON))
-                .until(() -> isClosed
-                        || requests.stream()
-                                        .filter(one -> one.startNanos() >= begin)
-                                        .count()
-                                >= needed);
-        Map<String, Long> now = Map.copyOf(waiting);
-        await("answers to " + now.size() + " requests", ServiceClient.CALL_TIMEOUT.plus(SOON))
-                .until(() -> Collections.disjoint(waiting.entrySet(), now.entrySet()));
-    }
+void awaitAnswers();
 
-    /**
+/**
      * Tells of the longest outage if that is longer than a limit, or if the clients were stopped before its end. An outage lasts from a failed
      * request to the last of those that follow it with breaks of less than a second. Unless one is too long already, this first waits until Nomad
      * has finished the changes that it has begun, until each instance has got a request after that, and for the end of an outage that goes on.
@@ -301,118 +23,30 @@ public final class ServiceTraffic implements AutoCloseable {
      * @throws IllegalStateException if there is none, but the clients were stopped during such a change
      * @throws ConditionTimeoutException if a change does not finish
      */
-    public Optional<String> outageLongerThan(Duration limit) {
-        Supplier<Optional<Outage>> tooLong = () -> Outage.in(requests()).stream()
-                .max(Comparator.comparing(Outage::length))
-                .filter(longest -> longest.length().compareTo(limit) > 0);
-        AtomicReference<Optional<String>> unfinished = new AtomicReference<>(Optional.empty());
-        Duration patience =
-                changes.map(ChangesUnderWay::limit).orElse(READY_AGAIN).plus(limit);
-        try {
-            await("the end of what may cause an outage", patience)
-                    .pollInSameThread()
-                    .until(() -> {
-                        if (isClosed || tooLong.get().isPresent()) {
-                            return true;
-                        }
-                        unfinished.set(changes.flatMap(ChangesUnderWay::underWay));
-                        if (requireNonNull(unfinished.get()).isPresent()) {
-                            return false;
-                        }
-                        awaitAnswers();
-                        return Outage.in(requests()).stream()
-                                .allMatch(outage -> answeredUntil() > outage.end() + Outage.BREAK);
-                    });
-        } catch (ConditionTimeoutException e) {
-            throw requireNonNull(unfinished.get())
-                    .map(change -> new ConditionTimeoutException("The traffic to " + service
-                            + " proves nothing yet: after " + patience.toSeconds() + " s, " + change))
-                    .orElse(e);
-        }
-        List<Answered> all = requests();
-        Predicate<Outage> lasts = outage -> !outage.isFollowedBy(Math.max(1, round.getAsInt()), all);
-        Optional<Outage> found = tooLong.get()
-                .or(() ->
-                        Outage.in(all).stream().filter(lasts.and(_ -> isClosed)).findFirst());
-        if (found.isPresent()
-                && failures().stream().allMatch(request -> request.error().equals(Optional.of(Relay.FAILED)))) {
-            throw new StalledConnectionError(
-                    "So the traffic to " + service + " proves nothing.", new IOException(Relay.FAILED));
-        }
-        if (found.isEmpty() && cutShort.isPresent()) {
-            throw new IllegalStateException("The traffic to " + service + " was closed too early to prove anything: "
-                    + cutShort.get() + ". Assert before you close it, or call awaitHealthy() first.");
-        }
-        return found.map(outage -> new OutageWords(service, job, timeline).of(outage, lasts.test(outage), all));
-    }
+Optional<String> outageLongerThan(Duration limit);
 
-    /** The moment of the timeline before which all requests have ended: the start of the oldest one under way, or else now. */
-    public long answeredUntil() {
-        long now = timeline.nanos();
-        return waiting.values().stream().reduce(now, Math::min);
-    }
+/** The moment of the timeline before which all requests have ended: the start of the oldest one under way, or else now. */
+long answeredUntil();
 
-    String service() {
-        return service;
-    }
+/** All requests that have ended. */
+List<Answered> requests();
 
-    /** All requests that have ended. */
-    public List<Answered> requests() {
-        return List.copyOf(requests);
-    }
+/** Requests without a good answer. */
+List<Answered> failures();
 
-    /** Requests without a good answer. */
-    public List<Answered> failures() {
-        return requests.stream().filter(Answered::isFailure).toList();
-    }
+/** The number of good answers to requests that started after this moment of the timeline. */
+long answersSince(long nanos);
 
-    /** Average number of requests a second, from the start of the first to the end of the last; 0 without any. */
-    double perSecond() {
-        long begin = requests.stream().mapToLong(Answered::startNanos).min().orElse(0);
-        long end = requests.stream().mapToLong(Answered::endNanos).max().orElse(0);
-        return end == begin ? 0 : requests.size() / ((end - begin) / 1e9);
-    }
+/** The number of answers with this beginning, to requests that started after this moment of the timeline. */
+long answersSince(long nanos, String beginning);
 
-    /**
-     * A percentile of the latency, by the nearest rank.
-     *
-     * @param share above 0, at most 1
-     * @throws IndexOutOfBoundsException if there was no request
-     */
-    static Duration latency(List<Answered> requests, double share) {
-        List<Duration> sorted =
-                requests.stream().map(Answered::latency).sorted().toList();
-        return sorted.get((int) Math.ceil(share * sorted.size()) - 1);
-    }
+/** Stops the clients, and waits for their last answers. Safe to repeat. */
+@Override
+void close();
 
-    /** The number of good answers to requests that started after this moment of the timeline. */
-    public long answersSince(long nanos) {
-        return requests.stream()
-                .filter(answer -> !answer.isFailure() && answer.startNanos() > nanos)
-                .count();
-    }
+/** The name of the service that it calls. */
+String service();
 
-    /** The number of answers with this beginning, to requests that started after this moment of the timeline. */
-    public long answersSince(long nanos, String beginning) {
-        return requests.stream()
-                .filter(answer -> !answer.isFailure()
-                        && answer.startNanos() > nanos
-                        && answer.body().startsWith(beginning))
-                .count();
-    }
-
-    /** Stops the clients, and waits for their last answers. Safe to repeat. */
-    @Override
-    public void close() {
-        try (sending) {
-            if (!isClosed && !Thread.currentThread().isInterrupted()) {
-                cutShort = changes.flatMap(ChangesUnderWay::underWay);
-            }
-        } catch (ClientException | MachineException | EnvironmentUnusableException e) {
-            cutShort = Optional.of("Nomad did not tell whether a change was under way (" + e.getMessage() + ")");
-        } finally {
-            isClosed = true;
-            stopDiscovery.run();
-        }
-    }
+/** Average number of requests a second, from the start of the first to the end of the last; 0 without any. */
+double perSecond();
 }

@@ -4,7 +4,7 @@ package io.nonet.scenarios.workload;
 public final class TaskEndedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    TaskEndedException(String message) {
+    public TaskEndedException(String message) {
         super(message);
     }
 }

@@ -3,12 +3,9 @@ package io.nonet.scenarios.workload;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.nonet.client.consul.ServiceInstance;
-import io.nonet.jobs.internal.model.JobModel;
-import io.nonet.jobs.internal.model.ServiceBlock;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import nonet.internal.okhttp3.Headers;
 import nonet.internal.okhttp3.Request;
@@ -23,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  */
 public final class TrafficRequest {
-    static final TrafficRequest GET = of("GET", "/");
+    public static final TrafficRequest GET = of("GET", "/");
 
     private final String method;
     private final String path;
@@ -103,54 +100,24 @@ public final class TrafficRequest {
                 Stream.concat(tags.stream(), Stream.of(tag)).toList());
     }
 
-    /**
-     * The name of the job's service that it is for.
-     *
-     * @throws IllegalArgumentException if the job has no such service in Consul, or has several and none was chosen
-     */
-    String serviceIn(JobModel job) {
-        List<String> all = job.lastingServices().stream()
-                .map(ServiceBlock::name)
-                .distinct()
-                .toList();
-        if (job.servicesInConsul().isEmpty()) {
-            throw new IllegalStateException("Job " + job.id() + " registers no service in Consul");
-        }
-        if (service.isEmpty() && all.size() > 1) {
-            throw new IllegalArgumentException("Job " + job.id() + " has the services " + String.join(", ", all)
-                    + ", and traffic to one says nothing of the others. Choose one: traffic(TrafficRequest.of(\""
-                    + method + "\", \"" + path + "\").withService(\"" + all.getFirst() + "\"))");
-        }
-        String name = service.orElse(all.getFirst());
-        if (job.servicesInConsul().stream().noneMatch(block -> block.mayBeNamed(name))) {
-            throw new IllegalArgumentException(
-                    "Job " + job.id() + " registers no service " + name + " in Consul; it has "
-                            + job.servicesInConsul().stream()
-                                    .map(ServiceBlock::name)
-                                    .distinct()
-                                    .collect(Collectors.joining(", ")));
-        }
-        return name;
-    }
-
-    List<String> tags() {
+    public List<String> tags() {
         return tags;
     }
 
-    boolean mayGoTo(ServiceInstance instance) {
+    public boolean mayGoTo(ServiceInstance instance) {
         return instance.service().tags().containsAll(tags);
     }
 
-    String method() {
+    public String method() {
         return method;
     }
 
-    String path() {
+    public String path() {
         return path;
     }
 
     /** The credentials in its headers, which a server may repeat in an error. */
-    List<String> secrets() {
+    public List<String> secrets() {
         return headers.names().stream()
                 .filter(name -> name.matches("(?i).*(auth|token|key|secret|cookie).*"))
                 .flatMap(name -> headers.values(name).stream())
@@ -158,16 +125,19 @@ public final class TrafficRequest {
                 .toList();
     }
 
-    Request.Builder to(String url) {
+    public Request.Builder to(String url) {
         return new Request.Builder().url(url).headers(headers).method(method, body);
     }
 
     /** A check that throws, as a parser does for a page of errors, has not passed. */
-    boolean accepts(String answer) {
+    public boolean accepts(String answer) {
         try {
             return check.test(answer);
         } catch (RuntimeException | AssertionError e) {
             return false;
         }
     }
+
+/** The service that {@link #withService} has chosen. */
+public Optional<String> service() { return service; }
 }

@@ -1,7 +1,8 @@
 package io.nonet.scenarios.workload;
 
+import io.nonet.jobs.internal.input.Maps;
 import io.nonet.jobs.internal.vault.Engines;
-import io.nonet.scenarios.workload.internal.ValuesFile;
+import io.nonet.jobs.internal.input.ValuesFile;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Locale;
@@ -51,17 +52,17 @@ public record VaultNeeds(
      * @throws JobFileException if the file has another format
      */
     public VaultNeeds withSecrets(Path file) {
-        return withSecrets(ValuesFile.secrets(file));
+        return withSecrets(new ValuesFile(JobFileException::new).secrets(file));
     }
 
-    VaultNeeds withSecrets(Map<String, Map<String, String>> more) {
+    public VaultNeeds withSecrets(Map<String, Map<String, String>> more) {
         Map<String, Map<String, String>> all = new HashMap<>(secrets);
-        more.forEach((path, values) -> all.merge(path.replaceFirst("^/", ""), values, JobNeeds::merged));
+        more.forEach((path, values) -> all.merge(path.replaceFirst("^/", ""), values, Maps::merged));
         return new VaultNeeds(all, policies, setUp);
     }
 
     public VaultNeeds withPolicy(String name, String rules) {
-        return new VaultNeeds(secrets, JobNeeds.merged(policies, Map.of(name.toLowerCase(Locale.ROOT), rules)), setUp);
+        return new VaultNeeds(secrets, Maps.merged(policies, Map.of(name.toLowerCase(Locale.ROOT), rules)), setUp);
     }
 
     /** Sets the script. Bash runs it, and ends it at the first command that fails. */

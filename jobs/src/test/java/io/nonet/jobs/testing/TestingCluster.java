@@ -1,5 +1,6 @@
 package io.nonet.jobs.testing;
 
+import io.nonet.jobs.internal.running.ClusterJob;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.testing.StandingCluster;
@@ -74,7 +75,7 @@ public final class TestingCluster implements AutoCloseable {
                 .answers(path + "/deployments", "[]")
                 .answers(path + "/evaluations", "[]")
                 .answers(path + "/plan", "{\"FailedTGAllocs\": null, \"Annotations\": null}");
-        return new RunningJob(cluster, job);
+        return new ClusterJob(cluster, job);
     }
 
     /** Sets what answers each request for this path. */

@@ -1,5 +1,6 @@
 package io.nonet.scenarios.assertions;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static io.nonet.scenarios.assertions.NonetAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -1,5 +1,6 @@
 package io.nonet.scenarios.assertions;
 
+import io.nonet.jobs.internal.running.TrafficSender;
 import static io.nonet.scenarios.assertions.NonetAssertions.assertThat;
 import static io.nonet.scenarios.workload.Polling.SOON;
 import static io.nonet.scenarios.workload.Polling.await;
@@ -133,7 +134,7 @@ class ServiceTrafficAssertTest {
         });
         service.start(InetAddress.getByName("127.0.0.1"), 0);
         URI address = URI.create("http://127.0.0.1:" + service.getPort() + "/");
-        return ServiceTraffic.at(address, "web", new Timeline(Clock.systemUTC(), System::nanoTime));
+        return TrafficSender.at(address, "web", new Timeline(Clock.systemUTC(), System::nanoTime));
     }
 
     /** Traffic that has stopped after at least this many requests, all with the same answer. */

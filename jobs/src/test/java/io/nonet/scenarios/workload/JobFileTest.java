@@ -1,5 +1,6 @@
 package io.nonet.scenarios.workload;
 
+import io.nonet.jobs.internal.parse.JobParser;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -81,8 +82,8 @@ class JobFileTest {
         Path broken = Files.writeString(folder.resolve("broken.json"), "{\"Job\":\n oops}");
 
         try (TestingCluster agents = new TestingCluster(folder)) {
-            assertThat(JobFile.read(file).parse(agents.cluster()).id()).isEqualTo("web");
-            assertThatThrownBy(() -> JobFile.read(broken).parse(agents.cluster()))
+            assertThat(JobParser.of(JobFile.read(file)).parse(agents.cluster()).id()).isEqualTo("web");
+            assertThatThrownBy(() -> JobParser.of(JobFile.read(broken)).parse(agents.cluster()))
                     .isInstanceOf(JobFileException.class)
                     .hasMessageStartingWith(broken + ": expected a job in JSON, found a syntax error at line 2");
         }

@@ -1,5 +1,8 @@
 package io.nonet.scenarios.workload;
 
+import io.nonet.jobs.internal.parse.JobSource;
+import io.nonet.jobs.internal.prepare.AdaptedJob;
+import io.nonet.jobs.internal.prepare.JobAdapter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -64,13 +67,13 @@ class JobReferencesTest {
     @Test
     void aReleaseMayFixTheReferencesOfItsOldVersion() {
         assertThatCode(() -> read(
-                        JobSource.withReading(FILE, Reading.USUAL.asOldVersion()),
+                        JobSource.of(FILE).withReading(Reading.USUAL.asOldVersion()),
                         "'Services':[{'Tags':['${NOMAD_PORT_www}']}]"))
                 .doesNotThrowAnyException();
     }
 
     private static AdaptedJob read(JobFile file, String group) {
-        return AdaptedJob.of(
+        return JobAdapter.of(
                 file,
                 any -> TestingJob.job("{'Name':'g','Networks':[{'DynamicPorts':[{'Label':'http'},{'Label':'my-api'}]}],"
                         + group + "},{'Name':'h','Networks':[{'DynamicPorts':[{'Label':'elsewhere'}]}]}"));

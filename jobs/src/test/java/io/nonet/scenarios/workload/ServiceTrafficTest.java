@@ -1,5 +1,6 @@
 package io.nonet.scenarios.workload;
 
+import io.nonet.jobs.internal.running.TrafficSender;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -13,16 +14,16 @@ class ServiceTrafficTest {
     void takesThePercentileOfTheNearestRank() {
         List<Answered> backwards =
                 IntStream.rangeClosed(1, 200).mapToObj(i -> answered(201 - i)).toList();
-        assertThat(ServiceTraffic.latency(backwards, 0.5)).hasMillis(100);
-        assertThat(ServiceTraffic.latency(backwards, 0.99)).hasMillis(198);
-        assertThat(ServiceTraffic.latency(backwards, 1)).hasMillis(200);
+        assertThat(TrafficSender.latency(backwards, 0.5)).hasMillis(100);
+        assertThat(TrafficSender.latency(backwards, 0.99)).hasMillis(198);
+        assertThat(TrafficSender.latency(backwards, 1)).hasMillis(200);
     }
 
     @Test
     void takesTheOnlyRequestForEachPercentile() {
         List<Answered> one = List.of(answered(7));
-        assertThat(ServiceTraffic.latency(one, 0.01)).hasMillis(7);
-        assertThat(ServiceTraffic.latency(one, 1)).hasMillis(7);
+        assertThat(TrafficSender.latency(one, 0.01)).hasMillis(7);
+        assertThat(TrafficSender.latency(one, 1)).hasMillis(7);
     }
 
     private static Answered answered(int millis) {

@@ -1,5 +1,6 @@
 package io.nonet.scenarios.workload;
 
+import io.nonet.jobs.internal.model.JobReader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -8,7 +9,6 @@ import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.image.ClusterImages;
 import io.nonet.jobs.internal.image.TaskImages;
 import io.nonet.jobs.internal.model.DriverSettings.Login;
-import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.testing.TestingJob;
 import org.junit.jupiter.api.Test;
@@ -75,6 +75,6 @@ class TaskImageTest {
     private static TaskBlock block(ObjectNode task) {
         JobSpec job = TestingJob.job("{}")
                 .with(json -> json.withArray("/TaskGroups/0/Tasks").add(task));
-        return JobModel.of(job).tasks().get(0);
+        return JobReader.read(job).tasks().get(0);
     }
 }

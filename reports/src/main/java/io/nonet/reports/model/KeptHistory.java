@@ -21,7 +21,7 @@ public final class KeptHistory {
     /**
      * Returns the changes in the order of time, from the end of the launch on.
      *
-     * @throws io.nonet.observe.internal.RunFileException if the run cannot be read
+     * @throws io.nonet.observe.files.internal.RunFileException if the run cannot be read
      */
     public static List<TimedObservation<?>> read(Path runFile) {
         KeptRun run = KeptRun.of(runFile);

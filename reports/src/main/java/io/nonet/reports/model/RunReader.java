@@ -29,7 +29,7 @@ import io.nonet.observe.TimedObservation;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.KeptRun;
 import io.nonet.observe.internal.RunFileEnd;
-import io.nonet.observe.internal.RunFileException;
+import io.nonet.observe.files.internal.RunFileException;
 import io.nonet.observe.internal.RunFileReader;
 import io.nonet.reports.model.Lane.Bar;
 import io.nonet.reports.model.Lane.LaneBuilder;

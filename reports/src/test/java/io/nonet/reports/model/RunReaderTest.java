@@ -20,7 +20,7 @@ import io.nonet.observe.Observation.State;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Outcome;
 import io.nonet.observe.Verdict;
-import io.nonet.observe.internal.RunFileException;
+import io.nonet.observe.files.internal.RunFileException;
 import io.nonet.reports.TestingRun;
 import io.nonet.reports.model.Lane.Bar;
 import io.nonet.reports.model.Lane.LaneGroup;

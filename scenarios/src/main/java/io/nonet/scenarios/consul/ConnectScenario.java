@@ -1,5 +1,7 @@
 package io.nonet.scenarios.consul;
 
+import io.nonet.jobs.internal.running.TrafficSender;
+import io.nonet.jobs.internal.running.JobWaits;
 import io.nonet.cluster.internal.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,9 +23,8 @@ import io.nonet.scenarios.workload.Answered;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.ServiceTraffic;
-import io.nonet.scenarios.workload.WorkloadSteps;
-import io.nonet.scenarios.workload.internal.ShippedJobFiles;
-import io.nonet.scenarios.workload.internal.Task;
+import io.nonet.jobs.internal.parse.ShippedJobFiles;
+import io.nonet.jobs.internal.steps.Task;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
 import java.util.List;
@@ -142,7 +143,7 @@ record ConnectScenario(Cluster cluster, Story story) implements ClusterStory {
             long avoided = now();
             check(
                     "both answer once it runs again",
-                    await("answers of both", WorkloadSteps.GET_HEALTHY),
+                    await("answers of both", JobWaits.GET_HEALTHY),
                     () -> requireAnswers(traffic, avoided, 2));
             check(
                     "its allocation is still the same",
@@ -156,13 +157,13 @@ record ConnectScenario(Cluster cluster, Story story) implements ClusterStory {
         step("allow calls from front to api", () -> allow(true));
         premise(
                 "the job is healthy",
-                await("healthy instances", WorkloadSteps.GET_HEALTHY),
+                await("healthy instances", JobWaits.GET_HEALTHY),
                 () -> assertThat(mesh.healthy()).hasSize(3));
         return mesh;
     }
 
     private ServiceTraffic traffic() {
-        ServiceTraffic traffic = ServiceTraffic.discovering(cluster, "front");
+        ServiceTraffic traffic = TrafficSender.discovering(cluster, "front");
         try {
             check(
                     "calls go through the mesh to both instances",

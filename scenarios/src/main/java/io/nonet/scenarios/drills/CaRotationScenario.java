@@ -1,6 +1,6 @@
 package io.nonet.scenarios.drills;
 
-import io.nonet.cluster.internal.CertificateRenewal;
+import io.nonet.procedures.internal.CertificateRenewal;
 import io.nonet.cluster.internal.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,5 +1,7 @@
 package io.nonet.scenarios.drills;
 
+import io.nonet.jobs.internal.running.TrafficSender;
+import io.nonet.jobs.internal.running.JobWaits;
 import io.nonet.cluster.internal.RunningCluster;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -18,7 +20,7 @@ import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.ServiceTraffic;
-import io.nonet.scenarios.workload.WorkloadSteps;
+import io.nonet.jobs.internal.steps.WorkloadSteps;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
@@ -72,7 +74,7 @@ final class Drill implements ClusterStory, AutoCloseable {
         this.web = run(shipped("web"));
         premise(
                 "its instances are healthy",
-                await("healthy instances", WorkloadSteps.GET_HEALTHY),
+                await("healthy instances", JobWaits.GET_HEALTHY),
                 () -> assertThat(web.healthy()).hasSize(INSTANCES));
         // Through an agent that stays, as applications write.
         NodeSpec client = clients().get(0);
@@ -90,7 +92,7 @@ final class Drill implements ClusterStory, AutoCloseable {
                             BETWEEN_WRITES,
                             cluster.timeline()));
         }
-        this.requests = ServiceTraffic.discovering(cluster, web.id());
+        this.requests = TrafficSender.discovering(cluster, web.id());
         try {
             premise("clients write, and their requests are answered", () -> awaitLoad(0));
         } catch (RuntimeException | Error e) {

@@ -7,7 +7,7 @@ import io.nonet.chaos.Injection;
 import io.nonet.chaos.ProcessFault;
 import io.nonet.client.Member;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.GossipRotation;
+import io.nonet.procedures.internal.GossipRotation;
 import io.nonet.cluster.Service;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;

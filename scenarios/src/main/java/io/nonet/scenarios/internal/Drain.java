@@ -14,7 +14,7 @@ import io.nonet.junit.Story;
 import io.nonet.observe.Observation.NodeState;
 import io.nonet.observe.Observation.State;
 import io.nonet.scenarios.workload.ClusterStory;
-import io.nonet.scenarios.workload.internal.MachineProcess;
+import io.nonet.jobs.internal.steps.MachineProcess;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
 import java.util.Collections;

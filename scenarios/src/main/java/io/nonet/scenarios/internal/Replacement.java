@@ -10,7 +10,7 @@ import io.nonet.cluster.NoAgreedLeaderException;
 import io.nonet.cluster.internal.AgentTimers;
 import io.nonet.junit.Story;
 import io.nonet.observe.Bound;
-import io.nonet.scenarios.workload.internal.Heartbeats;
+import io.nonet.jobs.internal.steps.Heartbeats;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.nonet.scenarios.internal;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.VersionCheck;
 import io.nonet.docker.internal.DockerProvisioner;
-import io.nonet.junit.internal.ScenarioDescription;
+import io.nonet.junit.annotations.internal.ScenarioDescription;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;

@@ -16,7 +16,7 @@ import io.nonet.junit.internal.Scenario;
 import io.nonet.scenarios.internal.Replacement;
 import io.nonet.scenarios.internal.Safety;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.scenarios.workload.internal.MachineProcess;
+import io.nonet.jobs.internal.steps.MachineProcess;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

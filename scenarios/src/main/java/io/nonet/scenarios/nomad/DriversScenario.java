@@ -1,5 +1,7 @@
 package io.nonet.scenarios.nomad;
 
+import io.nonet.jobs.internal.model.JobReader;
+import io.nonet.jobs.internal.running.SubmittedJob;
 import io.nonet.cluster.internal.RunningCluster;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,14 +12,12 @@ import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.Node;
 import io.nonet.cluster.Cluster;
-import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import io.nonet.junit.internal.Scenario;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.scenarios.workload.SubmittedJobs;
-import io.nonet.scenarios.workload.internal.Task;
+import io.nonet.jobs.internal.steps.Task;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
 import java.util.List;
@@ -156,7 +156,7 @@ record DriversScenario(Cluster cluster, Story story) implements ClusterStory {
     }
 
     private void awaitEnded(RunningJob job) {
-        int tasks = SubmittedJobs.model(job).groups().size();
+        int tasks = SubmittedJob.of(job).model().groups().size();
         step(
                 "wait until all tasks of " + job.id() + " have ended",
                 await("end of " + job.id(), START_TIMEOUT.plus(SOON)),
@@ -199,7 +199,7 @@ record DriversScenario(Cluster cluster, Story story) implements ClusterStory {
      * client's total ({@code drivers/docker/driver.go}).
      */
     private double hardLimit(Node client, JobSpec job) {
-        return JobModel.of(job).tasks().get(0).resources().megahertz().orElseThrow()
+        return JobReader.read(job).tasks().get(0).resources().megahertz().orElseThrow()
                 / Double.parseDouble(attribute(client, "cpu.totalcompute"))
                 * Long.parseLong(attribute(client, "cpu.numcores"));
     }

@@ -1,5 +1,6 @@
 package io.nonet.scenarios.nomad;
 
+import io.nonet.jobs.internal.running.TrafficSender;
 import static io.nonet.scenarios.nomad.DrainWatch.COUNT;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,8 +14,7 @@ import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import io.nonet.junit.internal.Scenario;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.scenarios.workload.ServiceTraffic;
-import io.nonet.scenarios.workload.WorkloadSteps;
+import io.nonet.jobs.internal.steps.WorkloadSteps;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.versions.internal.VersionFacts;
 import java.time.Duration;
@@ -161,7 +161,7 @@ public record NodeDrainScenario(Cluster cluster, Story story) implements BatchWo
         premise(
                 "an instance runs on the client",
                 () -> assertThat(watch.leaving()).isNotEmpty());
-        try (var traffic = ServiceTraffic.discoveringInNomad(cluster, "web")) {
+        try (var traffic = TrafficSender.discoveringInNomad(cluster, "web")) {
             watch.during(() -> operator().drain(how, name(0)));
             watch.checkNoTaskRuns();
             step("wait until the service is healthy again", () -> web.awaitHealthy());

@@ -1,5 +1,6 @@
 package io.nonet.scenarios.nomad;
 
+import io.nonet.jobs.internal.running.JobWaits;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.ProcessFault;
@@ -15,7 +16,6 @@ import io.nonet.junit.internal.Scenario;
 import io.nonet.observe.Bound;
 import io.nonet.scenarios.internal.RaftSteps;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.scenarios.workload.WorkloadSteps;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
 import java.util.List;
@@ -59,7 +59,7 @@ record PeriodicJobScenario(Cluster cluster, Story story) implements BatchWork {
         awaitReady();
 
         // A client that was connected to the killed server may get its work late.
-        List<JobStub> launches = stopAndAwaitRuns(job, WorkloadSteps.GET_HEALTHY.plus(KNOWN));
+        List<JobStub> launches = stopAndAwaitRuns(job, JobWaits.GET_HEALTHY.plus(KNOWN));
         checkEachRanOnce(launches.stream().map(BatchWork::unitOfRun).toList());
         check(
                 "no launch was repeated",

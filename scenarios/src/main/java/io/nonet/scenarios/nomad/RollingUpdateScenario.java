@@ -12,7 +12,7 @@ import io.nonet.junit.Story;
 import io.nonet.junit.internal.Scenario;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.scenarios.workload.internal.Task;
+import io.nonet.jobs.internal.steps.Task;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;

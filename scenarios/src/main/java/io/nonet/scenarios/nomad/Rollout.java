@@ -1,5 +1,6 @@
 package io.nonet.scenarios.nomad;
 
+import io.nonet.jobs.internal.running.JobWaits;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -13,9 +14,9 @@ import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.ServiceTraffic;
-import io.nonet.scenarios.workload.WorkloadSteps;
-import io.nonet.scenarios.workload.internal.AgentsView;
-import io.nonet.scenarios.workload.internal.Instances;
+import io.nonet.jobs.internal.steps.WorkloadSteps;
+import io.nonet.jobs.internal.running.AgentsView;
+import io.nonet.jobs.internal.running.Instances;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -102,7 +103,7 @@ record Rollout(Cluster cluster, Story story, RunningJob web, ServiceTraffic traf
 
     void awaitCanary(long version) {
         String name = "1 canary of version " + version + " is healthy";
-        awaitDeployment(story, web, version, name, WorkloadSteps.GET_HEALTHY, found -> {
+        awaitDeployment(story, web, version, name, JobWaits.GET_HEALTHY, found -> {
             Deployment.Group group = found.groups().values().iterator().next();
             return group.placedCanaries().size() == 1 && group.healthy() == 1;
         });

@@ -1,5 +1,6 @@
 package io.nonet.scenarios.publishing;
 
+import io.nonet.jobs.internal.running.TrafficSender;
 import io.nonet.cluster.internal.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -18,7 +19,7 @@ import io.nonet.scenarios.workload.Answered;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.ServiceTraffic;
-import io.nonet.scenarios.workload.WorkloadSteps;
+import io.nonet.jobs.internal.steps.WorkloadSteps;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -82,7 +83,7 @@ record PublishingScenario(Cluster cluster, Story story) implements ClusterStory 
 
     private void underTraffic(
             WorkloadSteps workload, LoadBalancer balancer, String change, Consumer<ServiceTraffic> action) {
-        try (var traffic = ServiceTraffic.at(balancer.address(), SERVICE, cluster.timeline())) {
+        try (var traffic = TrafficSender.at(balancer.address(), SERVICE, cluster.timeline())) {
             workload.enoughAnswers("before the " + change, traffic, 0);
             action.accept(traffic);
             workload.noneFailed(change + "-", traffic);

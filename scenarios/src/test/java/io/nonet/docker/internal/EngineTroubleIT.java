@@ -1,5 +1,6 @@
 package io.nonet.docker.internal;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static io.nonet.scenarios.assertions.NonetAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -188,7 +189,7 @@ class EngineTroubleIT {
     }
 
     private static List<Container> containers() throws IOException {
-        try (DockerClient docker = EngineConnection.open()) {
+        try (DockerClient docker = EngineChoice.open()) {
             return ClusterResources.find(docker, cluster.name()).containers();
         }
     }

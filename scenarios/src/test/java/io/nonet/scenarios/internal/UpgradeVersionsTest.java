@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.junit.internal.ScenarioDescription;
+import io.nonet.junit.annotations.internal.ScenarioDescription;
 import io.nonet.scenarios.upgrade.HalfUpgradedScenario;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;

@@ -13,7 +13,7 @@ import io.nonet.client.consul.ServiceRegistration;
 import io.nonet.client.consul.SessionSpec;
 import io.nonet.client.nomad.DrainSpec;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.Reconfiguration;
+import io.nonet.procedures.internal.Reconfiguration;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.topology.Agent;

@@ -1,5 +1,6 @@
 package io.nonet.scenarios.witness;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static io.nonet.scenarios.workload.Polling.READY_AGAIN;
 import static io.nonet.scenarios.workload.Polling.await;
 

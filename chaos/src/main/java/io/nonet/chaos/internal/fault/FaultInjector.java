@@ -49,9 +49,9 @@ import java.util.function.Consumer;
 /** Injects faults into one cluster, and heals them. It also has what commands need beyond the API. Thread-safe. */
 public final class FaultInjector implements Chaos {
     private final Cluster cluster;
-    private final FaultJournal journal;
+    final FaultJournal journal;
     private final LinkControl linkControl;
-private final InjectedFaults faults;
+final InjectedFaults faults;
 
 public FaultInjector(Cluster cluster) { this(cluster, UnaryOperator.identity()); }
 

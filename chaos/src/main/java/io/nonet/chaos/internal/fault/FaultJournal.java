@@ -18,7 +18,7 @@ import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.support.internal.FileErrors;
-import io.nonet.observe.internal.OwnerOnly;
+import io.nonet.observe.files.internal.OwnerOnly;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.CharacterCodingException;

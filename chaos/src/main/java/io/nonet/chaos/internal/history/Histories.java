@@ -14,7 +14,7 @@ import io.nonet.observe.Outcome;
 import io.nonet.observe.TimedObservation;
 import io.nonet.support.internal.FileErrors;
 import io.nonet.observe.internal.RunFileEnd;
-import io.nonet.observe.internal.RunFileException;
+import io.nonet.observe.files.internal.RunFileException;
 import io.nonet.observe.internal.RunFileReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

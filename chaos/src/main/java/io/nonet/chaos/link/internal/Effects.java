@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Map;
 import java.time.Duration;
 import io.nonet.topology.Link;
-import io.nonet.chaos.link.internal.Toxiproxy.Toxic;
+import io.nonet.chaos.link.internal.Toxic;
 import io.nonet.chaos.link.internal.Probe.Result;
 import io.nonet.chaos.link.internal.Probe.Method;
 import io.nonet.chaos.link.internal.Probe.Kind;

@@ -8,8 +8,8 @@ import io.nonet.cluster.internal.RunningCluster;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.chaos.link.Effect.Latency;
-import io.nonet.chaos.link.internal.Toxiproxy.Proxy;
-import io.nonet.chaos.link.internal.Toxiproxy.Toxic;
+import io.nonet.chaos.link.internal.ToxicProxy;
+import io.nonet.chaos.link.internal.Toxic;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.MachineException;
@@ -189,7 +189,7 @@ public final class LinkControl {
                 .toList();
         return Parallel.map(enforcing, node -> {
                     Machine machine = RunningCluster.of(cluster).machines().of(node.getKey());
-                    List<Proxy> proxies = node.getValue().proxies();
+                    List<ToxicProxy> proxies = node.getValue().proxies();
                     try {
                         return proxies.equals(requireNonNull(others.get(node.getKey()))
                                         .proxies())
@@ -239,7 +239,7 @@ public final class LinkControl {
                 commands.add(LinkRules.delayCommand(machine, state));
             }
             commands.add(SavedFaults.command(machine, state));
-            List<Proxy> assumed = was.orElse(state).proxies();
+            List<ToxicProxy> assumed = was.orElse(state).proxies();
             // Healing asks Toxiproxy in any case, since it may have begun to hang meanwhile.
             if (was.filter(state::onlyAddsRulesTo).isPresent()
                     ? allSucceed(machine, commands)
@@ -319,7 +319,7 @@ public final class LinkControl {
         Map<NodeSpec, NodeLinks> states = new LinkedHashMap<>();
         LinkTable table = LinkTable.of(cluster.topology());
         for (NodeSpec node : cluster.topology().nodes()) {
-            List<Proxy> proxies = table.at(node).stream()
+            List<ToxicProxy> proxies = table.at(node).stream()
                     .map(listened -> proxy(node, listened, faults))
                     .toList();
             states.put(node, new NodeLinks(proxies, new ArrayList<>(), new ArrayList<>(), new ArrayList<>()));
@@ -338,7 +338,7 @@ public final class LinkControl {
      * A node sends to another one on connections that either of them has opened. So a fault in one direction hits the
      * upstream half of the sender's links, and the downstream half of the receiver's.
      */
-    private Proxy proxy(NodeSpec node, ListenedLink listened, Map<String, LinkFault> faults) {
+    private ToxicProxy proxy(NodeSpec node, ListenedLink listened, Map<String, LinkFault> faults) {
         Link link = listened.link();
         Set<Toxic> toxics = new LinkedHashSet<>();
         boolean enabled = true;
@@ -354,7 +354,7 @@ public final class LinkControl {
             }
         }
         String upstream = address(link.to()) + ":" + link.port().number();
-        return new Proxy(link.name(), listened.listen(address(node)), upstream, enabled, toxics);
+        return new ToxicProxy(link.name(), listened.listen(address(node)), upstream, enabled, toxics);
     }
 
     /** The packet filter drops the data of a link at its listener, so TCP repeats it. Toxiproxy would have to close the connection. */

@@ -1,6 +1,6 @@
 package io.nonet.chaos.link.internal;
 
-import io.nonet.chaos.link.internal.Toxiproxy.Proxy;
+import io.nonet.chaos.link.internal.ToxicProxy;
 import java.util.List;
     /**
      * The state that the links of one node should have.
@@ -11,7 +11,7 @@ import java.util.List;
      * @param delays of datagrams that it sends, as arguments for {@code /usr/local/lib/nonet/delay} of the machine image: latency and
      *     jitter in milliseconds, such as {@code 200:50}. A rule refers to a delay by its position in this list, from 1, in hexadecimal
      */
-    record NodeLinks(List<Proxy> proxies, List<String> outgoing, List<String> incoming, List<String> delays) {
+    record NodeLinks(List<ToxicProxy> proxies, List<String> outgoing, List<String> incoming, List<String> delays) {
         boolean onlyAddsRulesTo(NodeLinks was) {
             return proxies.equals(was.proxies)
                     && outgoing.containsAll(was.outgoing)

@@ -1,6 +1,6 @@
 package io.nonet.chaos.link.internal;
 
-import io.nonet.chaos.link.internal.Toxiproxy.Proxy;
+import io.nonet.chaos.link.internal.ToxicProxy;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.internal.Machine;
@@ -90,7 +90,7 @@ final class SavedFaults {
     }
 
     private static String toxics(NodeLinks state) {
-        List<Proxy> faulty = state.proxies().stream()
+        List<ToxicProxy> faulty = state.proxies().stream()
                 .filter(proxy -> !proxy.enabled() || !proxy.toxics().isEmpty())
                 .toList();
         if (faulty.isEmpty()) {
@@ -98,7 +98,7 @@ final class SavedFaults {
         }
         StringJoiner ports = new StringJoiner(", ").add(Integer.toString(CONTROL));
         StringJoiner calls = new StringJoiner(" \\\n        --next ", "--fail-early ", "");
-        for (Proxy proxy : faulty) {
+        for (ToxicProxy proxy : faulty) {
             ports.add(proxy.listen().substring(proxy.listen().lastIndexOf(':') + 1));
             proxy.toxics().forEach(toxic -> calls.add(post(Toxiproxy.path(proxy) + "/toxics", toxic)));
             if (!proxy.enabled()) {

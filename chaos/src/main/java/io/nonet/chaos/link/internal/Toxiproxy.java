@@ -1,6 +1,5 @@
 package io.nonet.chaos.link.internal;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -15,7 +14,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
@@ -34,7 +32,7 @@ record Toxiproxy(Machine machine) {
 
     private static final String API = "http://127.0.0.1:" + Port.TOXIPROXY_CONTROL.number();
     private static final JsonMapper MAPPER = JsonMapper.builder().build();
-    private static final TypeReference<Map<String, Proxy>> PROXIES = new TypeReference<>() {};
+    private static final TypeReference<Map<String, ToxicProxy>> PROXIES = new TypeReference<>() {};
 
     /** The exit code of curl. */
     private static final int TIMED_OUT = 28;
@@ -47,7 +45,7 @@ record Toxiproxy(Machine machine) {
      *
      * @throws LinkException if Toxiproxy does not answer
      */
-    Map<String, Proxy> proxies() {
+    Map<String, ToxicProxy> proxies() {
         return TimeoutRetry.call(limit(), limit -> after(List.of(), List.of(), limit), () -> !machine.isUp());
     }
 
@@ -57,8 +55,8 @@ record Toxiproxy(Machine machine) {
      * @param others commands that run meanwhile, one after the other
      * @return whether the proxies are as desired now, and the other commands have succeeded
      */
-    boolean changeAtOnce(List<Proxy> assumed, List<Proxy> desired, List<List<String>> others) {
-        Map<String, Proxy> byName = assumed.stream().collect(Collectors.toMap(Proxy::name, proxy -> proxy));
+    boolean changeAtOnce(List<ToxicProxy> assumed, List<ToxicProxy> desired, List<List<String>> others) {
+        Map<String, ToxicProxy> byName = assumed.stream().collect(Collectors.toMap(ToxicProxy::name, proxy -> proxy));
         try {
             return after(calls(byName, desired, false), others, limit())
                     .values()
@@ -73,13 +71,13 @@ record Toxiproxy(Machine machine) {
      *
      * @throws LinkException if that fails
      */
-    void converge(List<Proxy> desired) {
+    void converge(List<ToxicProxy> desired) {
         if (changeAtOnce(List.copyOf(proxies().values()), desired, List.of())) {
             return;
         }
         // A toxic that cannot be removed ends with its proxy.
-        Map<String, Proxy> found = after(calls(proxies(), desired, true), List.of(), limit());
-        for (Proxy proxy : desired) {
+        Map<String, ToxicProxy> found = after(calls(proxies(), desired, true), List.of(), limit());
+        for (ToxicProxy proxy : desired) {
             if (!proxy.equals(found.get(proxy.name()))) {
                 throw failed("expected " + proxy + ", found " + found.get(proxy.name()), null);
             }
@@ -91,19 +89,19 @@ record Toxiproxy(Machine machine) {
      *
      * @throws LinkException if Toxiproxy does not answer
      */
-    boolean isConverged(List<Proxy> desired) {
+    boolean isConverged(List<ToxicProxy> desired) {
         return proxies().values().containsAll(desired);
     }
 
     /** @param replaces whether a proxy with an unwanted toxic is made anew, which closes its connections */
-    private static List<Call> calls(Map<String, Proxy> found, List<Proxy> desired, boolean replaces) {
+    private static List<Call> calls(Map<String, ToxicProxy> found, List<ToxicProxy> desired, boolean replaces) {
         List<Call> calls = new ArrayList<>();
-        for (Proxy proxy : desired) {
-            Proxy base = found.get(proxy.name());
+        for (ToxicProxy proxy : desired) {
+            ToxicProxy base = found.get(proxy.name());
             if (base == null
                     || !proxy.hasRouteOf(base)
                     || (replaces && !proxy.toxics().containsAll(base.toxics()))) {
-                base = new Proxy(proxy.name(), proxy.listen(), proxy.upstream(), proxy.enabled(), Set.of());
+                base = new ToxicProxy(proxy.name(), proxy.listen(), proxy.upstream(), proxy.enabled(), Set.of());
                 calls.add(new Call("DELETE", path(proxy), null));
                 calls.add(new Call("POST", "/proxies", base));
             }
@@ -129,7 +127,7 @@ record Toxiproxy(Machine machine) {
         return MAPPER.valueToTree(body).toString();
     }
 
-    static String path(Proxy proxy) {
+    static String path(ToxicProxy proxy) {
         // "consul-0>consul-1:8300"
         return "/proxies/" + proxy.name().replace(">", "%3E");
     }
@@ -139,7 +137,7 @@ record Toxiproxy(Machine machine) {
     }
 
     /** The proxies after these calls, each of which has the limit. */
-    private Map<String, Proxy> after(List<Call> calls, List<List<String>> others, Duration limit) {
+    private Map<String, ToxicProxy> after(List<Call> calls, List<List<String>> others, Duration limit) {
         List<String> command = new ArrayList<>(List.of("{"));
         command.addAll(oneAfterAnother(others));
         command.add("; } >&2 & " + Links.AS_CONTROLLER + " curl --fail-early");
@@ -184,26 +182,5 @@ record Toxiproxy(Machine machine) {
 
     private LinkException failed(String what, @Nullable Throwable cause) {
         return new LinkException(machine.node().name(), "its Toxiproxy: " + what, cause);
-    }
-
-    /** A proxy as the API describes it: one listener, and the address to which it forwards connections. */
-    @JsonIgnoreProperties(ignoreUnknown = true)
-    record Proxy(String name, String listen, String upstream, boolean enabled, Set<Toxic> toxics) {
-        boolean hasRouteOf(@Nullable Proxy other) {
-            return other != null && listen.equals(other.listen) && upstream.equals(other.upstream);
-        }
-    }
-
-    /**
-     * A change to the data in one direction of a proxy's connections.
-     *
-     * @param stream "upstream" for data that the connecting node sends, "downstream" for data that it receives
-     */
-    @JsonIgnoreProperties(ignoreUnknown = true)
-    public record Toxic(String name, String type, String stream, Map<String, Long> attributes) {
-        /** The toxic of a fault, as {@link Effect#toxic} returns it: never empty. */
-        static Optional<Toxic> of(String fault, String type, String stream, Map<String, Long> attributes) {
-            return Optional.of(new Toxic(fault + "-" + type + "-" + stream, type, stream, attributes));
-        }
     }
 }

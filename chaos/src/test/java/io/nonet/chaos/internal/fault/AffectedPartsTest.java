@@ -1,5 +1,6 @@
 package io.nonet.chaos.internal.fault;
 
+import io.nonet.chaos.internal.schedule.FaultKind;
 import io.nonet.chaos.NetworkFault;
 import io.nonet.chaos.internal.schedule.SeededRandom;
 import io.nonet.chaos.Fault;

@@ -1,5 +1,6 @@
 package io.nonet.chaos.internal.fault;
 
+import io.nonet.chaos.ClockFault;
 import io.nonet.chaos.ProcessFault;
 import io.nonet.chaos.DiskFault;
 import io.nonet.chaos.NetworkFault;

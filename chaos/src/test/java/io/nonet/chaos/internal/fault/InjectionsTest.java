@@ -33,12 +33,7 @@ class InjectionsTest {
 
     @BeforeEach
     void launch(@TempDir Path folder) {
-        injector = new FaultInjector(TestingCluster.in(folder).cluster()) {
-            @Override
-            Mechanism mechanism(Fault fault) {
-                return new MeetingMechanism(fault.targets().get(0));
-            }
-        };
+        injector = new FaultInjector(TestingCluster.in(folder).cluster(), _ -> fault -> new MeetingMechanism(fault.targets().get(0)));
     }
 
     @Test

@@ -25,7 +25,7 @@ class NodeMechanismTest {
                 new OpenFilesFault("consul-1", Agent.CONSUL),
                 new CpuStarvationFault("consul-1", Agent.CONSUL),
                 new DiskFault("consul-1", Service.CONSUL, DiskFault.Failure.FULL))) {
-            assertThatThrownBy(fault.mechanism(injector)::inject)
+            assertThatThrownBy(injector.faults.mechanism(fault)::inject)
                     .isInstanceOf(MachineException.class)
                     .hasMessageContainingAll("consul-1", "prlimit: not found");
         }

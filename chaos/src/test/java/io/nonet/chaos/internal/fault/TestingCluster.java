@@ -1,5 +1,6 @@
 package io.nonet.chaos.internal.fault;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.testing.StandingCluster;
 import java.nio.file.Path;

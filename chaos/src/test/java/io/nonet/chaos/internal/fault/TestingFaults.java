@@ -17,18 +17,7 @@ public final class TestingFaults {
 
     /** Fake faults for this cluster. */
     public FaultInjector on(Cluster cluster) {
-        return new FaultInjector(cluster) {
-            @Override
-            Mechanism mechanism(Fault fault) {
-                return new FakeMechanism(fault.kind());
-            }
-
-            @Override
-            public Healed healAll() {
-                record("heal all");
-                return new Healed(0, List.of());
-            }
-        };
+        return new FaultInjector(cluster, _ -> fault -> new FakeMechanism(fault.kind()));
     }
 
     /** The calls so far, such as {@code prove kill}. */

@@ -9,8 +9,8 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.internal.fault.TestingCluster;
-import io.nonet.chaos.link.internal.Toxiproxy.Proxy;
-import io.nonet.chaos.link.internal.Toxiproxy.Toxic;
+import io.nonet.chaos.link.internal.ToxicProxy;
+import io.nonet.chaos.link.internal.Toxic;
 import io.nonet.topology.Topology;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -56,7 +56,7 @@ class LinkControlTest {
         assertThat(states(Map.of()).values()).hasSize(9).allSatisfy(node -> {
             assertThat(node.proxies())
                     .isNotEmpty()
-                    .allMatch(Proxy::enabled)
+                    .allMatch(ToxicProxy::enabled)
                     .allMatch(proxy -> proxy.toxics().isEmpty());
             assertThat(node.outgoing()).isEmpty();
             assertThat(node.incoming()).isEmpty();
@@ -103,13 +103,13 @@ class LinkControlTest {
         all.put("f2", slow);
         all.put("f3", refused);
 
-        Proxy merged = proxy(states(all), "consul-0", "consul-0>consul-1:8300");
+        ToxicProxy merged = proxy(states(all), "consul-0", "consul-0>consul-1:8300");
         assertThat(cuts(states(all), "consul-0", "consul-0>consul-1:8300"))
                 .as("a refusal gets through")
                 .isEmpty();
         assertThat(cuts(states(all), "consul-1", "consul-1>consul-0:8300")).hasSize(2);
         all.remove("f1");
-        Proxy healed = proxy(states(all), "consul-0", "consul-0>consul-1:8300");
+        ToxicProxy healed = proxy(states(all), "consul-0", "consul-0>consul-1:8300");
 
         assertThat(merged.enabled()).isFalse();
         assertThat(merged.toxics()).hasSize(2);
@@ -163,7 +163,7 @@ class LinkControlTest {
 
         Map<String, NodeLinks> states = states(Map.of("f1", cut));
 
-        Proxy proxy = proxy(states, "consul-0", "host>consul-0:8501");
+        ToxicProxy proxy = proxy(states, "consul-0", "host>consul-0:8501");
         assertThat(proxy.listen()).isEqualTo("10.1.1.1:20010");
         assertThat(proxy.upstream()).isEqualTo("10.1.1.1:8501");
         assertThat(cuts(states, "consul-0", "host>consul-0:8501")).containsExactly("dport");
@@ -220,7 +220,7 @@ class LinkControlTest {
         return requireNonNull(states.get(name));
     }
 
-    private static Proxy proxy(Map<String, NodeLinks> states, String node, String name) {
+    private static ToxicProxy proxy(Map<String, NodeLinks> states, String node, String name) {
         return node(states, node).proxies().stream()
                 .filter(proxy -> proxy.name().equals(name))
                 .findFirst()

@@ -1,5 +1,6 @@
 package io.nonet.chaos.link.internal;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.chaos.link.Partition;
 import static io.nonet.chaos.link.internal.TestingClient.BRIDGED;
 import static io.nonet.chaos.link.internal.TestingClient.ELSEWHERE;

@@ -1,5 +1,6 @@
 package io.nonet.chaos.link.internal;
 
+import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.chaos.ServiceFault;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.sun.net.httpserver.HttpServer;
-import io.nonet.chaos.link.internal.Toxiproxy.Proxy;
-import io.nonet.chaos.link.internal.Toxiproxy.Toxic;
+import io.nonet.chaos.link.internal.ToxicProxy;
+import io.nonet.chaos.link.internal.Toxic;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.testing.PartialMachine;
 import io.nonet.topology.NodeSpec;
@@ -43,15 +43,15 @@ class ToxiproxyTest {
         assertThat(isConverged(1, proxy(true), proxy(true))).isTrue();
     }
 
-    private static boolean isConverged(Proxy desired, Proxy... found) throws IOException {
+    private static boolean isConverged(ToxicProxy desired, ToxicProxy... found) throws IOException {
         return isConverged(0, desired, found);
     }
 
     /** Whether a Toxiproxy with these proxies is as desired, if its first calls get no answer. */
-    private static boolean isConverged(int missed, Proxy desired, Proxy... found) throws IOException {
+    private static boolean isConverged(int missed, ToxicProxy desired, ToxicProxy... found) throws IOException {
         AtomicInteger calls = new AtomicInteger();
         byte[] proxies =
-                new JsonMapper().writeValueAsBytes(Arrays.stream(found).collect(toMap(Proxy::name, proxy -> proxy)));
+                new JsonMapper().writeValueAsBytes(Arrays.stream(found).collect(toMap(ToxicProxy::name, proxy -> proxy)));
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/proxies", exchange -> {
             if (calls.incrementAndGet() <= missed) {
@@ -69,8 +69,8 @@ class ToxiproxyTest {
         }
     }
 
-    private static Proxy proxy(boolean enabled, Toxic... toxics) {
-        return new Proxy("a>b:8300", "127.0.0.1:20000", "10.0.0.2:8300", enabled, Set.of(toxics));
+    private static ToxicProxy proxy(boolean enabled, Toxic... toxics) {
+        return new ToxicProxy("a>b:8300", "127.0.0.1:20000", "10.0.0.2:8300", enabled, Set.of(toxics));
     }
 
     /** @param port on which its Toxiproxy listens */

@@ -1,21 +1,23 @@
 package io.nonet.pipeline.internal;
 
+import io.nonet.junit.internal.FailureWords;
+import io.nonet.jobs.internal.parse.JobParser;
+import io.nonet.jobs.internal.prepare.JobAdapter;
 import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.jobs.internal.KeptData;
 import io.nonet.jobs.internal.fit.FittedCluster;
-import io.nonet.junit.Story;
 import io.nonet.observe.RunFolder;
 import io.nonet.pipeline.internal.cluster.JobCluster;
 import io.nonet.pipeline.internal.cluster.Parser;
 import io.nonet.pipeline.internal.read.JobList;
 import io.nonet.pipeline.internal.read.Refusal;
 import io.nonet.pipeline.internal.repository.JobEntry;
-import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.scenarios.workload.internal.SharedVariables;
+import io.nonet.jobs.internal.parse.SharedVariables;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.git.OldFiles;
 import io.nonet.trial.internal.run.LastingStart;
@@ -63,7 +65,7 @@ public final class LastingJobs {
                 }
             }
         } catch (Refusal e) {
-            throw e.getCause() instanceof RuntimeException cause ? cause : new JobFileException(Story.reason(e));
+            throw e.getCause() instanceof RuntimeException cause ? cause : new JobFileException(FailureWords.reason(e));
         }
         files = List.copyOf(byName.values());
     }
@@ -119,7 +121,7 @@ public final class LastingJobs {
             try {
                 check.accept(job);
             } catch (JobFileException e) {
-                refused.put(job.file().name(), Outcome.refused(job, Story.reason(e)));
+                refused.put(job.file().name(), Outcome.refused(job, FailureWords.reason(e)));
             }
         }
         jobs.removeIf(job -> refused.containsKey(job.file().name()));
@@ -148,7 +150,7 @@ public final class LastingJobs {
         List<AdaptedJob> jobs = new ArrayList<>(startable().stream()
                 .gather(Gatherers.windowFixed(Parser.AT_ONCE))
                 .flatMap(some ->
-                        Parallel.map(some, file -> AdaptedJob.of(file, topology, one -> one.parse(cluster))).stream())
+                        Parallel.map(some, file -> JobAdapter.of(file, topology, one -> JobParser.of(one).parse(cluster))).stream())
                 .toList());
         requireDistinct(jobs);
         leaveOut(jobs, job -> fitting.running(topology, new ParsedJobs(List.of(job), List.of())));

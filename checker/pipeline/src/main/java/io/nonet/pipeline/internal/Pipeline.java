@@ -1,11 +1,11 @@
 package io.nonet.pipeline.internal;
 
+import io.nonet.junit.internal.FailureWords;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.jobs.internal.fit.FittedCluster;
 import io.nonet.jobs.internal.mistakes.FileMistakes;
 import io.nonet.jobs.internal.settings.WrongSettingException;
-import io.nonet.junit.Story;
 import io.nonet.pipeline.internal.cluster.ClusterChoice;
 import io.nonet.pipeline.internal.cluster.Parser;
 import io.nonet.pipeline.internal.findings.CommandReport;
@@ -112,7 +112,7 @@ public final class Pipeline implements AutoCloseable {
                                 ? fit(job.withoutDisturbances(), new ParsedJobs(parsed.jobs(), List.of()), List.of())
                                 : fit(job, parsed, List.of()));
             } catch (JobFileException | WrongFileException | WrongSettingException e) {
-                refuse(job, parser, Story.reason(e), results);
+                refuse(job, parser, FailureWords.reason(e), results);
             }
         });
         new JobQueue(host, frontend, runs, results)
@@ -307,7 +307,7 @@ public final class Pipeline implements AutoCloseable {
             planned.requirePossible();
             return job.with(job.request().rehearsing(planned));
         } catch (Refusal e) {
-            throw e.getCause() instanceof RuntimeException cause ? cause : new JobFileException(Story.reason(e));
+            throw e.getCause() instanceof RuntimeException cause ? cause : new JobFileException(FailureWords.reason(e));
         }
     }
 
@@ -344,7 +344,7 @@ public final class Pipeline implements AutoCloseable {
                 if (byVersion.size() == 1) {
                     throw e;
                 }
-                alike.forEach(job -> results.refused(job.entry(), FindingType.UNSUPPORTED, Story.reason(e)));
+                alike.forEach(job -> results.refused(job.entry(), FindingType.UNSUPPORTED, FailureWords.reason(e)));
             }
         }
     }

@@ -8,7 +8,7 @@ import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Verdict;
 import io.nonet.reports.model.internal.ProblemWords;
-import io.nonet.scenarios.workload.Substitutes;
+import io.nonet.jobs.internal.prepare.Substitutes;
 import io.nonet.trial.internal.finding.FindingType;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,5 +1,6 @@
 package io.nonet.scenarios.trial;
 
+import io.nonet.jobs.internal.parse.JobParser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cluster.Cluster;
@@ -47,7 +48,7 @@ final class AdviceProof {
                 .map(Advice::stanza)
                 .containsAll(job.mistake().stanzas());
 
-        AdviceEditor editor = new AdviceEditor(job.file().parse(cluster), text -> text);
+        AdviceEditor editor = new AdviceEditor(JobParser.of(job.file()).parse(cluster), text -> text);
         String text = job.file().hcl();
         for (Advice advice : tried.advice()) {
             text = job.mistake().stanzas().contains(advice.stanza()) ? editor.merge(text, advice.lines()) : text;

@@ -1,5 +1,8 @@
 package io.nonet.scenarios.trial;
 
+import io.nonet.jobs.internal.parse.JobParser;
+import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.jobs.internal.prepare.JobPreparation;
 import static io.nonet.scenarios.trial.Disturbance.ROLLING_UPDATE;
 import static io.nonet.scenarios.trial.TestingShop.job;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -14,9 +17,8 @@ import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Verdict;
 import io.nonet.scenarios.SmallTopology;
 import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.scenarios.workload.PlannedJob;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.scenarios.workload.internal.ShippedJobFiles;
+import io.nonet.jobs.internal.parse.ShippedJobFiles;
 import io.nonet.topology.versions.internal.Release;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;
@@ -68,7 +70,7 @@ class ControlIT {
 
     @Test
     void theDisturbancesThatAFileCallsForHaveTheirControl(Cluster cluster) {
-        RunningJob job = RunningJob.run(cluster, job("api", 1).file().parse(cluster));
+        RunningJob job = RunningJob.run(cluster, JobParser.of(job("api", 1).file()).parse(cluster));
         List<Disturbance> calledFor = List.of(
                 Disturbance.HUNG_TASK, Disturbance.CRASHING_TASK, Disturbance.CHANGED_KEY, Disturbance.LOST_ARTIFACTS);
         String versions = Release.untested(cluster.topology()).orElseThrow();
@@ -114,8 +116,7 @@ class ControlIT {
 
     @Test
     void theWarningsOfThePlanAreShown(Cluster cluster) {
-        PlannedJob.plan(
-                cluster, job("api", 2).inGroup("update {\nmax_parallel = 9\n}").file());
+        new JobPreparation(cluster).prepare(job("api", 2).inGroup("update {\nmax_parallel = 9\n}").file());
 
         assertThat(cluster.timeline().snapshot().values(Step.class))
                 .filteredOn(Step::isWarning)

@@ -8,7 +8,7 @@ import io.nonet.observe.Verdict;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobNeeds;
 import io.nonet.scenarios.workload.MeshNeeds;
-import io.nonet.scenarios.workload.internal.ShippedJobFiles;
+import io.nonet.jobs.internal.parse.ShippedJobFiles;
 import io.nonet.topology.Driver;
 import io.nonet.trial.internal.run.KnownGoodJob;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.nonet.scenarios.trial;
 
 import io.nonet.cluster.Cluster;
 import io.nonet.scenarios.workload.JobFile;
-import io.nonet.scenarios.workload.internal.ShippedJobFiles;
+import io.nonet.jobs.internal.parse.ShippedJobFiles;
 import io.nonet.topology.Driver;
 import io.nonet.trial.internal.run.KnownGoodJob;
 import java.util.List;

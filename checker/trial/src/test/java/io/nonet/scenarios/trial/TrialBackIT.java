@@ -1,5 +1,6 @@
 package io.nonet.scenarios.trial;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static io.nonet.scenarios.trial.Disturbance.DRAINED_CLIENT;
 import static io.nonet.scenarios.trial.Disturbance.KILLED_TASK;
 import static io.nonet.scenarios.trial.Disturbance.LOST_CLIENT;

@@ -1,5 +1,6 @@
 package io.nonet.scenarios.trial;
 
+import io.nonet.cluster.internal.RunningCluster;
 import static io.nonet.scenarios.trial.Disturbance.CHANGED_KEY;
 import static io.nonet.scenarios.trial.Disturbance.KILLED_TASK;
 import static io.nonet.scenarios.trial.Disturbance.LOST_CONSUL;
@@ -18,7 +19,7 @@ import io.nonet.scenarios.SmallTopology;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobNeeds;
 import io.nonet.scenarios.workload.Polling;
-import io.nonet.scenarios.workload.internal.ShippedJobFiles;
+import io.nonet.jobs.internal.parse.ShippedJobFiles;
 import io.nonet.trial.internal.round.RoundJson;
 import io.nonet.trial.internal.verdict.RoundJudge;
 import java.util.List;

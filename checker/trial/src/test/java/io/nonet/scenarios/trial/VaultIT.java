@@ -1,5 +1,7 @@
 package io.nonet.scenarios.trial;
 
+import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.jobs.internal.prepare.JobPreparation;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -27,12 +29,11 @@ import io.nonet.observe.Verdict;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.JobNeeds;
-import io.nonet.scenarios.workload.PlannedJob;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.VaultNeeds;
-import io.nonet.scenarios.workload.internal.ShippedJobFiles;
-import io.nonet.scenarios.workload.internal.Task;
+import io.nonet.jobs.internal.parse.ShippedJobFiles;
+import io.nonet.jobs.internal.steps.Task;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
@@ -116,16 +117,15 @@ class VaultIT {
     @Test
     void namesWhatATemplateWouldWaitFor(Cluster cluster) {
         assertThatThrownBy(() ->
-                        PlannedJob.plan(cluster, secretive(VaultNeeds.NONE.withSecret("kv/shop/db", "user", "shop"))))
+                        new JobPreparation(cluster).prepare(secretive(VaultNeeds.NONE.withSecret("kv/shop/db", "user", "shop"))))
                 .isInstanceOf(JobFileException.class)
                 .hasMessageContainingAll("kv/shop/db/password", "old/secretive/token");
-        assertThatThrownBy(() -> PlannedJob.plan(
-                        cluster, secretive(SECRETS.withPolicy("shop", "path \"old/*\" { capabilities = [\"read\"] }"))))
+        assertThatThrownBy(() -> new JobPreparation(cluster).prepare(secretive(SECRETS.withPolicy("shop", "path \"old/*\" { capabilities = [\"read\"] }"))))
                 .isInstanceOf(JobFileException.class)
                 .hasMessageContaining("kv/data/shop/db")
                 .hasMessageNotContaining("old/secretive");
         assertThatThrownBy(
-                        () -> PlannedJob.plan(cluster, secretive(SECRETS.withSetUp("vault secrets enable nonsense"))))
+                        () -> new JobPreparation(cluster).prepare(secretive(SECRETS.withSetUp("vault secrets enable nonsense"))))
                 .isInstanceOf(JobFileException.class)
                 .hasMessageContaining("nonsense");
     }
@@ -166,7 +166,7 @@ class VaultIT {
                                 "[\"default\",\"reader\"]")
                         .doesNotContain(TOKEN));
         // It needs version 1 of an engine that the first job got in version 2, and the script has run.
-        PlannedJob.plan(cluster, secretive(file.needs().vault()));
+        new JobPreparation(cluster).prepare(secretive(file.needs().vault()));
         assertThat(cluster.vault().client().read("old/secretive")).isPresent();
 
         RunningCluster.of(cluster).clusterVault().reset();
@@ -221,7 +221,7 @@ class VaultIT {
                 path "old/{{identity.entity.aliases.auth_jwt_1a2b3c4d.metadata.%s}}" { capabilities = ["read"] }""";
 
         assertThatThrownBy(() ->
-                        PlannedJob.plan(cluster, secretive(SECRETS.withPolicy("shop", rules.formatted("nomad_task")))))
+                        new JobPreparation(cluster).prepare(secretive(SECRETS.withPolicy("shop", rules.formatted("nomad_task")))))
                 .isInstanceOf(JobFileException.class)
                 .hasMessageContaining("old/secretive");
         RunningJob job =

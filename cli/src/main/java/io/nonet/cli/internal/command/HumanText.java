@@ -1,7 +1,7 @@
 package io.nonet.cli.internal.command;
 
 import io.nonet.jobs.internal.settings.Durations;
-import io.nonet.operator.internal.Words;
+import io.nonet.cluster.internal.Words;
 import io.nonet.reports.model.TypedCommand;
 import io.nonet.topology.Topology;
 import java.time.Duration;

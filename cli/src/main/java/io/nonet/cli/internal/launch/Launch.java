@@ -25,7 +25,7 @@ import io.nonet.digitalocean.internal.api.DigitalOceanException;
 import io.nonet.docker.internal.DockerProvisioner;
 import io.nonet.observe.Judged;
 import io.nonet.observe.Verdict;
-import io.nonet.observe.internal.RunFileException;
+import io.nonet.observe.files.internal.RunFileException;
 import io.nonet.pipeline.internal.host.InterruptHandler;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;

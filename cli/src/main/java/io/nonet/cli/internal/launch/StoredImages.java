@@ -1,9 +1,9 @@
 package io.nonet.cli.internal.launch;
 
+import io.nonet.docker.internal.ImageArchive;
 import io.nonet.cli.internal.command.HumanText;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
-import io.nonet.docker.internal.HostImages;
 import io.nonet.docker.internal.ImageStore;
 import io.nonet.docker.internal.ImageStore.State;
 import io.nonet.docker.internal.ImageStore.Stored;
@@ -17,16 +17,16 @@ final class StoredImages {
     static String summary(List<Stored> images, long limit) {
         long used = ImageStore.bytes(images, State.USED);
         if (images.isEmpty()) {
-            return "empty; its limit is " + HostImages.megabytes(limit);
+            return "empty; its limit is " + ImageArchive.megabytes(limit);
         }
         return "%s in the volumes %s…, %s of %s; %s in use. nonet sweep --images removes the rest"
                 .formatted(
                         HumanText.count(images.size(), "image"),
                         StoreVolume.PREFIX,
-                        HostImages.megabytes(
+                        ImageArchive.megabytes(
                                 images.stream().mapToLong(Stored::bytes).sum()),
-                        HostImages.megabytes(limit),
-                        HostImages.megabytes(used));
+                        ImageArchive.megabytes(limit),
+                        ImageArchive.megabytes(used));
     }
 
     /** Empties the store, and returns a line for each image. */
@@ -36,7 +36,7 @@ final class StoredImages {
                     .map(image -> image.state() == State.USED
                             ? "Keeping the unpacked image " + image.name() + ": a cluster uses it."
                             : (dryRun ? "Would remove" : "Removed") + " the unpacked image " + image.name() + ": "
-                                    + HostImages.megabytes(image.bytes()) + ".")
+                                    + ImageArchive.megabytes(image.bytes()) + ".")
                     .toList();
         } catch (MachineException e) {
             throw new EnvironmentUnusableException(

@@ -12,10 +12,10 @@ import io.nonet.jobs.internal.outline.OwnBuilds;
 import io.nonet.observe.Observation.CommandCalled;
 import io.nonet.observe.Observation.CommandCalled.Invocation;
 import io.nonet.observe.Redaction;
-import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobNeeds;
-import io.nonet.scenarios.workload.JobSource;
+import io.nonet.jobs.internal.parse.JobSource;
 import io.nonet.trial.internal.run.LastingStart.Outcome;
 import io.nonet.trial.internal.run.LastingStart.State;
 import java.util.ArrayList;
@@ -77,7 +77,7 @@ final class RecordedJobs {
                 files.stream().map(file -> file.needs().standIns()).distinct().count() == 1
                         && files.stream()
                                 .allMatch(file -> file.needs().dispatch().equals(JobNeeds.NONE.dispatch())
-                                        && JobSource.reading(file).builds().equals(OwnBuilds.NONE));
+                                        && JobSource.of(file).builds().equals(OwnBuilds.NONE));
     }
 
     /** Empty if one command cannot start the jobs from the record. */

@@ -3,7 +3,7 @@ package io.nonet.cli.internal.record;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.nonet.cluster.internal.ClusterDirectory;
-import io.nonet.observe.internal.OwnerOnly;
+import io.nonet.observe.files.internal.OwnerOnly;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

@@ -1,5 +1,6 @@
 package io.nonet.cli.internal.selftest;
 
+import io.nonet.junit.internal.FailureWords;
 import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.client.consul.BlockingQuery;
 import io.nonet.client.consul.Consistency;
@@ -16,7 +17,6 @@ import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.internal.AgentSystem;
 import io.nonet.cluster.Cluster;
-import io.nonet.junit.Story;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.topology.NodeSpec;
@@ -190,7 +190,7 @@ final class AnswerChecks {
                 problems.add("The answer about " + what + " is empty.");
             }
         } catch (RuntimeException | AssertionError e) {
-            problems.add(Story.reason(e));
+            problems.add(FailureWords.reason(e));
         }
     }
 

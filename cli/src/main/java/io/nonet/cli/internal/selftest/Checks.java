@@ -1,5 +1,6 @@
 package io.nonet.cli.internal.selftest;
 
+import io.nonet.junit.internal.FailureWords;
 import io.nonet.chaos.UnsupportedFaultException;
 import io.nonet.cli.internal.selftest.Result.Status;
 import io.nonet.junit.Story;
@@ -85,7 +86,7 @@ final class Checks {
             status = e instanceof Ended ended
                     ? ended.status
                     : e instanceof UnsupportedFaultException ? Status.NOT_TRIED : Status.FAILS;
-            detail = Story.reason(e).replace(RUN_THIS, "").strip();
+            detail = FailureWords.reason(e).replace(RUN_THIS, "").strip();
             progress.accept("           " + status.word() + ": "
                     + timeline.redaction().apply(detail.lines().findFirst().orElse("")));
         }

@@ -10,7 +10,7 @@ import io.nonet.cluster.Cluster;
 import io.nonet.jobs.internal.placement.Placement;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.scenarios.workload.internal.Task;
+import io.nonet.jobs.internal.steps.Task;
 import io.nonet.topology.versions.internal.VersionFacts;
 import java.time.Duration;
 import java.util.List;

@@ -1,5 +1,7 @@
 package io.nonet.cli.internal.selftest;
 
+import io.nonet.jobs.internal.parse.JobParser;
+import io.nonet.jobs.internal.prepare.JobPreparation;
 import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.NodeStub;
@@ -12,12 +14,11 @@ import io.nonet.scenarios.trial.Trial;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.scenarios.workload.AllocationHealth;
 import io.nonet.scenarios.workload.JobFile;
-import io.nonet.scenarios.workload.PlannedJob;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.scenarios.workload.StartWatch;
-import io.nonet.scenarios.workload.internal.MachineProcess;
-import io.nonet.scenarios.workload.internal.Task;
+import io.nonet.jobs.internal.running.StartWatch;
+import io.nonet.jobs.internal.steps.MachineProcess;
+import io.nonet.jobs.internal.steps.Task;
 import io.nonet.topology.Driver;
 import io.nonet.topology.Topology;
 import io.nonet.topology.versions.internal.VersionFacts;
@@ -81,7 +82,7 @@ record JobChecks(Checks checks, Cluster cluster) {
     private String parse() {
         JobFile file = new JobFile(
                 "selftest.nomad", "variable \"pool\" {}\njob \"selftest\" {\n  datacenters = [var.pool]\n}\n");
-        String parsed = file.withVariable("pool", "here")
+        String parsed = JobParser.of(file.withVariable("pool", "here"))
                 .parse(cluster)
                 .json()
                 .path("Datacenters")
@@ -91,7 +92,7 @@ record JobChecks(Checks checks, Cluster cluster) {
     }
 
     private RunningJob start(KnownGoodJob sound) {
-        JobSpec spec = PlannedJob.plan(cluster, sound.prepare(cluster)).spec().withCount(1);
+        JobSpec spec = new JobPreparation(cluster).prepare(sound.prepare(cluster)).spec().withCount(1);
         RunningJob job = RunningJob.run(cluster, spec);
         Checks.await(
                 "job " + job.id() + " is healthy",

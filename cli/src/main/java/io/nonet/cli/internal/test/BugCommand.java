@@ -6,7 +6,7 @@ import io.nonet.cli.internal.command.Table;
 import io.nonet.cli.internal.test.ScenarioRunner.ScenarioOutcomes;
 import io.nonet.cluster.Keep;
 import io.nonet.cluster.internal.VersionCheck;
-import io.nonet.junit.internal.ScenarioDescription;
+import io.nonet.junit.annotations.internal.ScenarioDescription;
 import io.nonet.pipeline.internal.findings.CommandReport;
 import io.nonet.scenarios.internal.bugs.Bug;
 import io.nonet.scenarios.internal.bugs.Bugs;

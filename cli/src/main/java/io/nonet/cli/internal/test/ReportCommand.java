@@ -13,7 +13,7 @@ import io.nonet.support.internal.FileErrors;
 import io.nonet.observe.internal.OutputFile;
 import io.nonet.observe.internal.OutputFile.ForeignFileException;
 import io.nonet.observe.internal.OutputFormat;
-import io.nonet.observe.internal.RunFileException;
+import io.nonet.observe.files.internal.RunFileException;
 import io.nonet.observe.internal.SummaryFile;
 import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
 import io.nonet.reports.ReportFormat;

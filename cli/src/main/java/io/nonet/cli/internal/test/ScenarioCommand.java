@@ -15,7 +15,7 @@ import io.nonet.cluster.Keep;
 import io.nonet.cluster.internal.Capability;
 import io.nonet.image.internal.ImageRecipe;
 import io.nonet.junit.internal.Scenario;
-import io.nonet.junit.internal.ScenarioDescription;
+import io.nonet.junit.annotations.internal.ScenarioDescription;
 import io.nonet.pipeline.internal.findings.CommandReport;
 import io.nonet.pipeline.internal.request.TrialKeys;
 import io.nonet.scenarios.internal.Mistakes;

@@ -1,11 +1,12 @@
 package io.nonet.cli.internal.test;
 
+import io.nonet.jobs.internal.settings.WrongSettingException;
 import io.nonet.topology.profiles.internal.AgentProfiles;
 import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cli.internal.test.UpgradeOptions.Upgrades;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.junit.Needs;
-import io.nonet.junit.internal.ScenarioDescription;
+import io.nonet.junit.annotations.internal.ScenarioDescription;
 import io.nonet.pipeline.internal.cluster.TopologyChoice;
 import io.nonet.pipeline.internal.cluster.TopologyKeys;
 import io.nonet.topology.ClientSettings;
@@ -43,7 +44,7 @@ record ScenarioPlan(Topology topology, Optional<Upgrades> upgrades, List<String>
             return new ScenarioPlan(topology, Optional.empty(), options.words(topology));
         }
         if (options.binaries().isPresent()) {
-            throw TopologyKeys.BINARIES.wrong(
+            throw WrongSettingException.wrong(TopologyKeys.BINARIES, 
                     "expected without scenario " + scenario.name() + ", which upgrades between released versions");
         }
         Upgrades upgrades = upgrade.choose(topology(scenario, options, context), options, context);

@@ -16,7 +16,7 @@ import io.nonet.cli.internal.test.ScenarioRunner.ScenarioOutcomes.TestOutcome;
 import io.nonet.cluster.internal.StalledConnectionError;
 import io.nonet.junit.ClusterRun;
 import io.nonet.junit.internal.RunObserver;
-import io.nonet.junit.internal.ScenarioDescription;
+import io.nonet.junit.annotations.internal.ScenarioDescription;
 import io.nonet.observe.Observation.StockDifference;
 import io.nonet.observe.ObservationListener;
 import io.nonet.observe.Verdict;

@@ -1,5 +1,6 @@
 package io.nonet.cli.internal.test;
 
+import io.nonet.cluster.internal.OperationCall;
 import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.chaos.internal.history.HistoryException;
 import io.nonet.chaos.internal.judge.Budget;
@@ -29,7 +30,6 @@ import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.Repair;
-import io.nonet.operator.internal.Limits;
 import io.nonet.pipeline.internal.host.InterruptHandler;
 import io.nonet.pipeline.internal.host.UserShell;
 import io.nonet.reports.model.internal.Words;
@@ -203,7 +203,7 @@ final class TortureRunner implements AutoCloseable {
         String step = "run a schedule of " + HumanText.count(schedule.entries().size(), "fault");
         long start = timeline.nanos();
         timeline.record(Step.started(step));
-        ScheduleResult result = nemesis.run(schedule, Limits.RECOVERY, event -> {
+        ScheduleResult result = nemesis.run(schedule, OperationCall.RECOVERY, event -> {
             handler.blockIfEnding();
             terminal.print(TortureOutcome.line(event));
             Optional.ofNullable(EXPECTED.get(event.what()))
@@ -221,7 +221,7 @@ final class TortureRunner implements AutoCloseable {
         String after = " after " + Words.seconds(result.recovery().toNanos());
         timeline.record(Check.of(
                 "the cluster is ready again within "
-                        + RunningCluster.of(cluster).systems().withSlack(Limits.RECOVERY).toSeconds() + " s",
+                        + RunningCluster.of(cluster).systems().withSlack(OperationCall.RECOVERY).toSeconds() + " s",
                 result.unready().isEmpty(),
                 "no problems",
                 (result.unready().isEmpty() ? "no problems" : String.join("; ", result.unready())) + after));
@@ -300,7 +300,7 @@ final class TortureRunner implements AutoCloseable {
             return false;
         }
         try {
-            RunningCluster.of(cluster).readiness().check().recover(Limits.RECOVERY);
+            RunningCluster.of(cluster).readiness().check().recover(OperationCall.RECOVERY);
         } catch (NotReadyException e) {
             terminal.say("nonet: cannot continue shrinking: " + e.getMessage());
             givenUp = true;

@@ -11,7 +11,7 @@ import io.nonet.pipeline.internal.cluster.ClusterChoice;
 import io.nonet.pipeline.internal.cluster.TopologyKeys;
 import io.nonet.pipeline.internal.request.TrialKeys;
 import io.nonet.reports.internal.html.Survival;
-import io.nonet.scenarios.workload.internal.GivenValues;
+import io.nonet.jobs.internal.parse.GivenValues;
 import io.nonet.topology.Agent;
 import io.nonet.topology.versions.internal.VersionFacts;
 import io.nonet.trial.internal.finding.AdviceKind;

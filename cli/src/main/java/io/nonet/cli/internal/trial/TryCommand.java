@@ -1,5 +1,6 @@
 package io.nonet.cli.internal.trial;
 
+import io.nonet.junit.internal.FailureWords;
 import io.nonet.cli.internal.command.CliCommand;
 import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cli.internal.command.ExitCode;
@@ -10,7 +11,6 @@ import io.nonet.cli.internal.command.Terminal;
 import io.nonet.cli.internal.launch.CloudRun;
 import io.nonet.cli.internal.test.RunProgress;
 import io.nonet.jobs.internal.settings.Settings;
-import io.nonet.junit.Story;
 import io.nonet.pipeline.internal.Pipeline;
 import io.nonet.pipeline.internal.cluster.ClusterChoice;
 import io.nonet.pipeline.internal.cluster.JobCluster;
@@ -175,7 +175,7 @@ public final class TryCommand extends CliCommand {
             if (!named.areFiles()) {
                 throw e;
             }
-            warn(List.of(Story.reason(e)));
+            warn(List.of(FailureWords.reason(e)));
             return Optional.empty();
         }
     }

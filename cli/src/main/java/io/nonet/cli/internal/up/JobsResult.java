@@ -8,7 +8,7 @@ import io.nonet.cli.internal.command.Table;
 import io.nonet.cli.internal.trial.ProblemText;
 import io.nonet.cli.internal.use.ServiceTable;
 import io.nonet.observe.Diagnosis;
-import io.nonet.scenarios.workload.internal.GivenValues;
+import io.nonet.jobs.internal.parse.GivenValues;
 import io.nonet.trial.internal.run.Ending;
 import io.nonet.trial.internal.run.LastingStart.Outcome;
 import io.nonet.trial.internal.run.LastingStart.State;

@@ -30,7 +30,7 @@ import io.nonet.pipeline.internal.cluster.JobCluster;
 import io.nonet.pipeline.internal.cluster.TopologyChoice;
 import io.nonet.pipeline.internal.cluster.TopologyKeys;
 import io.nonet.pipeline.internal.host.InputFile;
-import io.nonet.scenarios.workload.internal.EnvoyImages;
+import io.nonet.jobs.internal.prepare.EnvoyImages;
 import io.nonet.topology.Agent;
 import io.nonet.topology.ConfigurationFile;
 import io.nonet.topology.versions.internal.Release;

@@ -1,5 +1,6 @@
 package io.nonet.cli.internal.up;
 
+import io.nonet.jobs.internal.settings.WrongSettingException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.cli.internal.command.CliCommand.ClusterCommand;
 import io.nonet.cli.internal.command.CliContext;
@@ -84,7 +85,7 @@ final class UpJobs extends KeyOptions {
     JobCluster cluster(Settings ofTopology) {
         if (!areGiven()) {
             KEYS.stream().filter(settings()::has).findFirst().ifPresent(key -> {
-                throw key.wrong("expected with a job file, or with --jobs");
+                throw WrongSettingException.wrong(key, "expected with a job file, or with --jobs");
             });
         }
         Settings given = ofTopology.with(settings().all());

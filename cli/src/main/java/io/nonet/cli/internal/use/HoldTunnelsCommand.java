@@ -16,7 +16,7 @@ import io.nonet.cluster.internal.ProvisionedCluster;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.digitalocean.internal.api.ApiAccess;
 import io.nonet.support.internal.FileErrors;
-import io.nonet.observe.internal.OwnerOnly;
+import io.nonet.observe.files.internal.OwnerOnly;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.URI;

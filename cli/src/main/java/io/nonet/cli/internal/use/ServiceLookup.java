@@ -1,5 +1,6 @@
 package io.nonet.cli.internal.use;
 
+import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.client.ClientException;
 import io.nonet.client.consul.Consistency;
@@ -15,7 +16,6 @@ import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.TimeoutRetry;
 import io.nonet.jobs.internal.discovery.Instance;
 import io.nonet.jobs.internal.discovery.NomadService;
-import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.trial.internal.traffic.Target;
@@ -112,7 +112,7 @@ final class ServiceLookup {
                                 .filter(job -> !job.stop() && job.parentId().isEmpty())
                                 .flatMap(job ->
                                         nomad(server, limit, job.namespace()).stale().jobs().spec(job.id()).stream())
-                                .flatMap(spec -> JobModel.of(spec).allServices().stream()
+                                .flatMap(spec -> JobReader.read(spec).allServices().stream()
                                         .filter(block -> !block.hasVariableInName())
                                         .map(block -> new Service(
                                                 block.name(),

@@ -10,7 +10,7 @@ import io.nonet.cli.internal.test.ScenarioRunner.ScenarioOutcomes.TestOutcome;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.StalledConnectionError;
 import io.nonet.junit.internal.RunObserver;
-import io.nonet.junit.internal.ScenarioDescription;
+import io.nonet.junit.annotations.internal.ScenarioDescription;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
 import java.nio.file.Path;

@@ -9,7 +9,7 @@ import io.nonet.cli.internal.command.Table;
 import io.nonet.cli.internal.test.ScenarioCommand.ScenarioListCommand;
 import io.nonet.cli.internal.test.ScenarioCommand.ShippedScenarios;
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.junit.internal.ScenarioDescription;
+import io.nonet.junit.annotations.internal.ScenarioDescription;
 import io.nonet.topology.Topology;
 import java.io.IOException;
 import java.nio.file.Files;

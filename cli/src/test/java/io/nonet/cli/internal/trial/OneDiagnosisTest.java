@@ -40,7 +40,7 @@ import io.nonet.reports.model.RunReport;
 import io.nonet.reports.model.internal.ProblemWords;
 import io.nonet.reports.model.internal.Words;
 import io.nonet.scenarios.trial.TrialResult;
-import io.nonet.scenarios.workload.Substitutes;
+import io.nonet.jobs.internal.prepare.Substitutes;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.SavedRounds;
 import io.nonet.trial.internal.run.Ending;

@@ -19,7 +19,7 @@ import io.nonet.reports.RunIndex;
 import io.nonet.reports.internal.html.Survival;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.TrialResult;
-import io.nonet.scenarios.workload.Substitutes;
+import io.nonet.jobs.internal.prepare.Substitutes;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.diagnosis.Diagnoser;
 import io.nonet.trial.internal.finding.FindingType;

@@ -1,7 +1,7 @@
 package io.nonet.digitalocean.internal.ssh;
 
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.observe.internal.OwnerOnly;
+import io.nonet.observe.files.internal.OwnerOnly;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

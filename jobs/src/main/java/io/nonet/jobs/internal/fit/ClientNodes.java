@@ -1,10 +1,11 @@
 package io.nonet.jobs.internal.fit;
 
+import io.nonet.jobs.internal.placement.Constraint;
 import io.nonet.jobs.internal.model.Mounts;
 import io.nonet.jobs.internal.model.Privileges;
 import io.nonet.jobs.internal.placement.ClientProperties;
 import io.nonet.jobs.internal.placement.VolumePlacement;
-import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.scenarios.workload.JobNeeds.Sharing;
 import io.nonet.topology.Link;
 import io.nonet.topology.NodeGroup;
@@ -45,7 +46,7 @@ final class ClientNodes {
         this.clients = clients;
         this.allowsPrivileged = allowsPrivileged;
         List<String> datacenters = clients.stream()
-                .flatMap(client -> Stream.ofNullable(client.values().get(ClientProperties.DATACENTER)))
+                .flatMap(client -> Stream.ofNullable(client.values().get(Constraint.DATACENTER)))
                 .toList();
         this.datacenter = datacenters.contains(base.datacenter())
                 ? base.datacenter()
@@ -149,9 +150,9 @@ final class ClientNodes {
             node.meta(property.substring(ClientProperties.META.length()), value);
         } else if (property.equals(ClientProperties.CLASS)) {
             node.nodeClass(value);
-        } else if (property.equals(ClientProperties.DATACENTER) && !value.equals(datacenter)) {
+        } else if (property.equals(Constraint.DATACENTER) && !value.equals(datacenter)) {
             node.datacenter(value);
-        } else if (property.equals(ClientProperties.POOL) && differs(property)) {
+        } else if (property.equals(Constraint.POOL) && differs(property)) {
             node.pool(value);
         } else if (ClientProperties.needsMeta(property) && differs(property)) {
             node.meta(property, value);

@@ -1,11 +1,12 @@
 package io.nonet.jobs.internal.fit;
 
+import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.prepare.JobObstacles;
 import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.model.ObstacleList;
-import io.nonet.jobs.internal.model.Privileges;
 import io.nonet.jobs.internal.placement.ClientProperties;
 import io.nonet.jobs.internal.placement.Constraint;
-import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
@@ -104,7 +105,7 @@ public final class ClusterFit {
 
     private FittedCluster onOwnClients(List<AdaptedJob> jobs) {
         Topology stated = WithheldValues.giveTo(base, jobs);
-        if (jobs.stream().anyMatch(job -> !job.refusals(stated).isEmpty())) {
+        if (jobs.stream().anyMatch(job -> !JobObstacles.refusals(job, stated).isEmpty())) {
             return complete(base, jobs);
         }
         OwnClients clients = new OwnClients(stated);
@@ -119,7 +120,7 @@ public final class ClusterFit {
             }
         }
         if (!allowsPrivileged) {
-            jobs.forEach(job -> unmet.addAll(Privileges.askedBy(job.model())));
+            jobs.forEach(job -> unmet.addAll(JobModel.askedBy(job.model())));
         }
         List<String> assumed = new ArrayList<>();
         Topology topology = base;
@@ -242,16 +243,7 @@ public final class ClusterFit {
     }
 
     private static Topology withRegionAndApi(Topology topology, List<AdaptedJob> jobs) {
-        return withApi(withRegion(topology, jobs), jobs);
-    }
-
-    static Topology withRegion(Topology topology, List<AdaptedJob> jobs) {
-        String region = jobs.stream()
-                .map(ClusterFit::region)
-                .filter(name -> !name.isEmpty())
-                .findFirst()
-                .orElse(topology.region());
-        return topology.toBuilder().region(region).build();
+        return withApi(WithheldValues.withRegion(topology, jobs), jobs);
     }
 
     private static Topology withApi(Topology topology, List<AdaptedJob> jobs) {
@@ -262,23 +254,18 @@ public final class ClusterFit {
         return topology.toBuilder().plainApi(topology.plainApi() || callsApi).build();
     }
 
-    /** Empty if any will do: Nomad takes {@code global} in a job for the agent's own. */
-    private static String region(AdaptedJob job) {
-        return job.model().region().replaceFirst("^global$", "");
-    }
-
     private static List<Obstacle> obstacles(Topology topology, List<AdaptedJob> jobs) {
         List<Obstacle> found = new ArrayList<>();
         for (AdaptedJob job : jobs) {
             String prefix = jobs.size() == 1 ? "" : job.file().name() + ": ";
-            job.obstacles(topology).all().forEach(obstacle -> found.add(obstacle.prefixed(prefix)));
-            if (!job.refusals(topology).isEmpty()) {
+            JobObstacles.obstacles(job, topology).all().forEach(obstacle -> found.add(obstacle.prefixed(prefix)));
+            if (!JobObstacles.refusals(job, topology).isEmpty()) {
                 continue;
             }
-            job.obstaclesInNewVault()
+            JobObstacles.obstaclesInNewVault(job)
                     .forEach(obstacle -> found.add(Obstacle.of(obstacle).prefixed(prefix)));
-            if (!region(job).isEmpty() && !region(job).equals(topology.region())) {
-                found.add(Obstacle.of(prefix + "the job is for the region " + region(job)
+            if (!WithheldValues.region(job).isEmpty() && !WithheldValues.region(job).equals(topology.region())) {
+                found.add(Obstacle.of(prefix + "the job is for the region " + WithheldValues.region(job)
                         + ", and the cluster has only " + topology.region()));
             }
         }

@@ -8,7 +8,7 @@ import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.placement.ClientProperties;
 import io.nonet.jobs.internal.placement.Constraint;
 import io.nonet.jobs.internal.placement.GroupClaim;
-import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.scenarios.workload.JobNeeds.Sharing;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -49,7 +49,7 @@ final class GroupRequirements {
                 .filter(name -> job.file().needs().sharingOf(name) == Sharing.ONE)
                 .forEach(name -> constraints.add(new Constraint("${" + ONLY_VOLUME + name + "}", "=", "here")));
         if (ofJob.datacenters().size() > 1) {
-            varied.put(ClientProperties.DATACENTER, List.of());
+            varied.put(Constraint.DATACENTER, List.of());
         }
         distinct(Constraint.DISTINCT_PROPERTY)
                 .forEach(one -> one.property().ifPresent(property -> varied.put(property, List.of())));
@@ -58,7 +58,7 @@ final class GroupRequirements {
                     .filter(value -> !value.equals("*"))
                     .toList();
             Constraint.propertyIn(spread.attribute())
-                    .filter(property -> !named.isEmpty() || !property.equals(ClientProperties.DATACENTER))
+                    .filter(property -> !named.isEmpty() || !property.equals(Constraint.DATACENTER))
                     .ifPresent(property -> varied.put(property, named));
         }
         // These differ anyway.

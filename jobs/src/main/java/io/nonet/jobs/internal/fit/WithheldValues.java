@@ -3,7 +3,7 @@ package io.nonet.jobs.internal.fit;
 import io.nonet.topology.profiles.internal.AgentProfiles;
 import io.nonet.jobs.internal.placement.Constraint;
 import io.nonet.jobs.internal.refusals.ClientOffer;
-import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.topology.Topology;
 import io.nonet.topology.settings.internal.MissingValue;
 import io.nonet.topology.internal.RevealedValues;
@@ -42,6 +42,20 @@ final class WithheldValues {
                         .orElseThrow()
                         .withheld(client)
                         .getOrDefault("region", "")));
-        return lacksRegion && base.region().equals("global") ? ClusterFit.withRegion(topology, jobs) : topology;
+        return lacksRegion && base.region().equals("global") ? withRegion(topology, jobs) : topology;
+    }
+
+    static Topology withRegion(Topology topology, List<AdaptedJob> jobs) {
+        String region = jobs.stream()
+                .map(WithheldValues::region)
+                .filter(name -> !name.isEmpty())
+                .findFirst()
+                .orElse(topology.region());
+        return topology.toBuilder().region(region).build();
+    }
+
+    /** Empty if any will do: Nomad takes {@code global} in a job for the agent's own. */
+    static String region(AdaptedJob job) {
+        return job.model().region().replaceFirst("^global$", "");
     }
 }

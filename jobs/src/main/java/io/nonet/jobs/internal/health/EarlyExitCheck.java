@@ -79,11 +79,6 @@ public final class EarlyExitCheck {
         this.since = cluster.timeline().instant();
     }
 
-    /** Whether {@link #watch} has any effect: only a test of the JUnit extension can still be failed after a wait. */
-    static boolean canWatch(Cluster cluster) {
-        return LateChecks.of(cluster.name()).isPresent();
-    }
-
     /** Takes the allocations that were called healthy just now. */
     public static void watch(Cluster cluster, JobVersion version, List<Allocation> healthy) {
         List<Allocation> young = healthy.stream()

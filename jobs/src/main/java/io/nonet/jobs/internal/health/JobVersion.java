@@ -1,5 +1,6 @@
 package io.nonet.jobs.internal.health;
 
+import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.Deployment;
 import io.nonet.client.nomad.Evaluation;
@@ -43,7 +44,7 @@ public final class JobVersion {
     private JobVersion(Cluster cluster, JobSpec spec, long number, long index) {
         this.cluster = cluster;
         this.spec = spec;
-        this.model = JobModel.of(spec);
+        this.model = JobReader.read(spec);
         this.number = number;
         this.index = index;
     }

@@ -1,5 +1,6 @@
 package io.nonet.jobs.internal.health;
 
+import io.nonet.cluster.internal.LateChecks;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.TaskState;
 import io.nonet.client.nomad.TaskState.Event;
@@ -81,12 +82,12 @@ public final class Uptime {
     /** Creates a tracker for a wait of the library. */
     public static Uptime forWait(JobModel job, Cluster cluster) {
         return new Uptime(
-                job, cluster.timeline(), SHORTEST_RUN, Strategy.MIN_HEALTHY_TIME, EarlyExitCheck.canWatch(cluster));
+                job, cluster.timeline(), SHORTEST_RUN, Strategy.MIN_HEALTHY_TIME, canWatch(cluster));
     }
 
     /** Takes Nomad's word for the checks of an allocation that it has marked as healthy, unless a task has restarted. */
     public static Uptime forAssertion(JobModel job, Cluster cluster) {
-        return new Uptime(job, cluster.timeline(), SHORTEST_RUN, Duration.ZERO, EarlyExitCheck.canWatch(cluster));
+        return new Uptime(job, cluster.timeline(), SHORTEST_RUN, Duration.ZERO, canWatch(cluster));
     }
 
     /** Creates a tracker for a test of the cluster and not of the job, so that a short {@code min_healthy_time} is enough. */
@@ -256,5 +257,10 @@ public final class Uptime {
 
     private static Duration longer(Duration one, Duration other) {
         return one.compareTo(other) > 0 ? one : other;
+    }
+
+    /** Whether {@link #watch} has any effect: only a test of the JUnit extension can still be failed after a wait. */
+    static boolean canWatch(Cluster cluster) {
+        return LateChecks.of(cluster.name()).isPresent();
     }
 }

@@ -1,5 +1,6 @@
 package io.nonet.jobs.internal.image;
 
+import io.nonet.junit.internal.FailureWords;
 import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
@@ -15,7 +16,6 @@ import io.nonet.docker.internal.ImageTransfer;
 import io.nonet.docker.internal.PullError;
 import io.nonet.docker.internal.RegistryLogins;
 import io.nonet.docker.internal.StoreVolume;
-import io.nonet.junit.Story;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.internal.NoteType;
 import io.nonet.observe.internal.Notes;
@@ -200,7 +200,7 @@ public final class ClusterImages {
                 transfer.shareWith(machines, progress);
                 return true;
             } catch (MachineException e) {
-                String error = Story.reason(e);
+                String error = FailureWords.reason(e);
                 if (PullError.of(name.toString(), error) == PullError.FULL_DISK) {
                     throw MissingImageException.ofFullDisk(error);
                 }
@@ -221,7 +221,7 @@ public final class ClusterImages {
                 return true;
             });
         } catch (MachineException e) {
-            String error = Story.reason(e);
+            String error = FailureWords.reason(e);
             String remedy = switch (PullError.of(name.toString(), error)) {
                 case FORMAT ->
                     "its layers are probably packed with zstd, and this cluster's Docker is older than 23. Launch a new cluster";
@@ -235,7 +235,7 @@ public final class ClusterImages {
 
     /** Has the clients pull an image that the user's engine has and cannot export. By its tag a registry may have another one, so they pull its digest. */
     private boolean pullSameOnClients(ImageName name, Image image, List<String> names, ExportException cause) {
-        String error = Story.reason(cause);
+        String error = FailureWords.reason(cause);
         if (PullError.of(name.toString(), error) == PullError.FULL_DISK) {
             throw MissingImageException.ofFullDisk(error);
         }

@@ -1,11 +1,11 @@
 package io.nonet.jobs.internal.mistakes;
 
+import io.nonet.jobs.internal.template.TemplateValues;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.jobs.internal.model.Mounts;
 import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.model.Origin;
 import io.nonet.jobs.internal.model.TaskBlock;
-import io.nonet.jobs.internal.template.TemplateData;
 import io.nonet.observe.internal.VisibleText;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,15 +44,14 @@ final class Destinations {
             all.add(new Written(one.origin(), "an artifact", one.destination(), one.isFile()));
         }
         task.templates().forEach(one -> all.add(new Written(one.origin(), "a template", one.destination(), true)));
-        all.removeIf(one -> one.path().isEmpty() || one.path().contains(TemplateData.PLACEHOLDER));
+        all.removeIf(one -> one.path().isEmpty() || one.path().contains(TemplateValues.PLACEHOLDER));
         for (Written file : all) {
             String path = inTask(file.path());
             if (file.isFile()
                     && (FOLDER.matcher(path).matches()
                             || all.stream()
                                     .anyMatch(other -> inTask(other.path()).startsWith(path + "/")))) {
-                found.add(file.block()
-                        .obstacle(file.what() + " of task " + task.name() + " is one file, and its destination "
+                found.add(Obstacle.at(file.block(), file.what() + " of task " + task.name() + " is one file, and its destination "
                                 + VisibleText.of(file.path()) + " is a folder; add the name of the file"));
             }
         }
@@ -88,8 +87,8 @@ final class Destinations {
     }
 
     private void requireAbsolute(Origin block, String what, String path) {
-        if (!path.matches("(?s)|([/\\\\$]|[a-zA-Z]:|" + TemplateData.PLACEHOLDER + ").*")) {
-            found.add(block.obstacle("task " + task.name() + " has " + VisibleText.of(path) + " as " + what
+        if (!path.matches("(?s)|([/\\\\$]|[a-zA-Z]:|" + TemplateValues.PLACEHOLDER + ").*")) {
+            found.add(Obstacle.at(block, "task " + task.name() + " has " + VisibleText.of(path) + " as " + what
                     + ", but Docker needs an absolute path"));
         }
     }

@@ -1,9 +1,9 @@
 package io.nonet.jobs.internal.mistakes;
 
+import io.nonet.jobs.internal.template.TemplateValues;
 import static io.nonet.client.internal.JsonNodes.forEachField;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.nonet.jobs.internal.template.TemplateData;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -92,7 +92,7 @@ record DriverOptions(Map<String, Type> types, List<String> required, boolean isC
 
         boolean takes(JsonNode value) {
             // A client evaluates the first, and Nonet has made up the second.
-            if (value.isNull() || value.asText().matches("(?s)\\$\\{.*}|" + TemplateData.PLACEHOLDER)) {
+            if (value.isNull() || value.asText().matches("(?s)\\$\\{.*}|" + TemplateValues.PLACEHOLDER)) {
                 return true;
             }
             return switch (this) {

@@ -1,5 +1,6 @@
 package io.nonet.jobs.internal.mistakes;
 
+import io.nonet.jobs.internal.template.TemplateValues;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.model.GroupBlock;
@@ -10,7 +11,6 @@ import io.nonet.jobs.internal.model.ProxyBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.model.TemplateBlock;
 import io.nonet.jobs.internal.template.GoTemplate;
-import io.nonet.jobs.internal.template.TemplateData;
 import io.nonet.jobs.internal.template.TemplateSyntax;
 import io.nonet.observe.internal.VisibleText;
 import io.nonet.topology.Agent;
@@ -66,13 +66,11 @@ public final class FileMistakes {
             found.addAll(new PortLabels(group).inServices());
             group.tasks().stream()
                     .filter(task -> task.settings().get().hasEmptyImage())
-                    .forEach(task -> found.add(task.origin()
-                            .obstacle("task " + task.name() + " has an empty image, or one with an empty part")));
+                    .forEach(task -> found.add(Obstacle.at(task.origin(), "task " + task.name() + " has an empty image, or one with an empty part")));
             found.addAll(ClientNames.signalsIn(group, json));
             for (TemplateBlock template : group.templates()) {
                 inText(template.content().get())
-                        .ifPresent(mistake -> found.add(template.origin()
-                                .obstacle("the template for " + template.destination() + " " + mistake)));
+                        .ifPresent(mistake -> found.add(Obstacle.at(template.origin(), "the template for " + template.destination() + " " + mistake)));
             }
         }
         return found;
@@ -89,8 +87,7 @@ public final class FileMistakes {
                 String driver = "the driver \"" + VisibleText.of(task.driver()) + "\" of task " + task.name() + " ";
                 if (Typos.meant(task.driver(), DriverOptions.DRIVERS).isPresent()
                         || !task.driver().matches("[\\w.-]*")) {
-                    found.add(task.origin()
-                            .obstacle(driver + "does not exist"
+                    found.add(Obstacle.at(task.origin(), driver + "does not exist"
                                     + Typos.suggestion(task.driver(), DriverOptions.DRIVERS)));
                 }
                 Origin block = task.settings().get().origin();
@@ -98,7 +95,7 @@ public final class FileMistakes {
                 Stream.concat(
                                 DriverOptions.of(task.driver()).mistakesIn(config, knowsAllNames).stream(),
                                 ports.in(task).stream())
-                        .forEach(mistake -> found.add(block.obstacle(driver + mistake)));
+                        .forEach(mistake -> found.add(Obstacle.at(block, driver + mistake)));
             }
         }
         job.proxies().stream()
@@ -107,7 +104,7 @@ public final class FileMistakes {
                         .ifPresent(task -> DriverOptions.of("docker")
                                 .mistakesInPart(json.at(task.pointer()).path("Config"), knowsAllNames)
                                 .forEach(mistake -> found.add(
-                                        task.obstacle("the driver of task " + proxy.taskName() + " " + mistake)))));
+                                        Obstacle.at(task, "the driver of task " + proxy.taskName() + " " + mistake)))));
         return found;
     }
 
@@ -116,7 +113,7 @@ public final class FileMistakes {
         return syntax.error()
                 .or(template::wrongVariable)
                 .or(() -> syntax.unknownFunctions().stream()
-                        .filter(name -> !name.equals(TemplateData.PLACEHOLDER))
+                        .filter(name -> !name.equals(TemplateValues.PLACEHOLDER))
                         .filter(name -> knowsAllNames
                                 || Typos.meant(name, TemplateSyntax.FUNCTIONS).isPresent())
                         .findFirst()

@@ -87,16 +87,12 @@ public final class LaterChanges {
     /** Returns a copy with the old settings for a disconnect that its file has. The job itself may have got them by a translation. */
     public LaterChanges withSettingsOf(String hcl) {
         HclOutline.of(hcl).stream()
-                .filter(LaterChanges::isOldDisconnect)
+                .filter(LostBehaviour::isOldDisconnect)
                 .forEach(entry -> meets(
                         VersionFacts.IGNORES_OLD_DISCONNECT,
                         new Origin("", "", entry.line()),
                         "a disconnected client"));
         return this;
-    }
-
-    static boolean isOldDisconnect(HclOutline.Entry entry) {
-        return entry.name().matches("group\\.(max|stop_after)_client_disconnect");
     }
 
     /**
@@ -153,9 +149,8 @@ public final class LaterChanges {
     private List<Obstacle> words(Predicate<VersionFact> which, String link) {
         return found.entrySet().stream()
                 .filter(one -> which.test(one.getKey()))
-                .map(one -> one.getValue()
-                        .block()
-                        .obstacle(one.getValue().what() + link + one.getKey().versions() + ", which "
+                .map(one -> Obstacle.at(one.getValue()
+                        .block(), one.getValue().what() + link + one.getKey().versions() + ", which "
                                 + one.getKey().behaviour()))
                 .toList();
     }

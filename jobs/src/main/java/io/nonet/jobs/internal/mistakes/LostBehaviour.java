@@ -43,7 +43,7 @@ public enum LostBehaviour {
                 GroupBlock.Disconnect.Settings older = group.disconnect().older();
                 yield !(older.lostAfter().isZero() && older.stopAfter().isZero())
                         && (text.stripLeading().startsWith("{")
-                                || HclOutline.of(text).stream().anyMatch(LaterChanges::isOldDisconnect));
+                                || HclOutline.of(text).stream().anyMatch(LostBehaviour::isOldDisconnect));
             }
             case VAULT_LOGIN_IS_RETRIED -> group.usesVault();
             case SILENT_TEMPLATES_NEVER_FAIL -> !silentTemplates(group).isEmpty();
@@ -80,5 +80,9 @@ public enum LostBehaviour {
         return NoteType.VERSION_NOT_NAMED.note(statement
                 + ". You have named no version, so it ran on %1$s. Name yours, such as --nomad %2$s, or nomad = \"%2$s\" in @NonetTest."
                         .formatted(Versions.DEFAULT.nomad(), VersionFacts.newestRead(Agent.NOMAD)));
+    }
+
+    static boolean isOldDisconnect(HclOutline.Entry entry) {
+        return entry.name().matches("group\\.(max|stop_after)_client_disconnect");
     }
 }

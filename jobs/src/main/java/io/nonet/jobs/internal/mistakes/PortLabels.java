@@ -1,10 +1,10 @@
 package io.nonet.jobs.internal.mistakes;
 
+import io.nonet.jobs.internal.template.TemplateValues;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
-import io.nonet.jobs.internal.template.TemplateData;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -27,12 +27,11 @@ final class PortLabels {
         List<Obstacle> found = new ArrayList<>();
         for (ServiceBlock service : group.services()) {
             if (lacks(service.port())) {
-                found.add(service.origin().obstacle("service " + service.name() + " has " + words(service.port())));
+                found.add(Obstacle.at(service.origin(), "service " + service.name() + " has " + words(service.port())));
             }
             service.checks().stream()
                     .filter(check -> !check.type().equals("script") && lacks(check.port()))
-                    .forEach(check -> found.add(check.origin()
-                            .obstacle("a check of service " + service.name() + " has " + words(check.port()))));
+                    .forEach(check -> found.add(Obstacle.at(check.origin(), "a check of service " + service.name() + " has " + words(check.port()))));
         }
         return found;
     }
@@ -54,7 +53,7 @@ final class PortLabels {
     /** Nomad adds the ports of proxies itself. */
     boolean lacks(String label) {
         return !labels.contains(label)
-                && !label.matches("(?s)\\d*|connect[-_].*|.*(\\$\\{|" + TemplateData.PLACEHOLDER + ").*");
+                && !label.matches("(?s)\\d*|connect[-_].*|.*(\\$\\{|" + TemplateValues.PLACEHOLDER + ").*");
     }
 
     /** Whether variables such as {@code NOMAD_PORT_…} end in this. The name of another task may stand before a label. */

@@ -1,5 +1,7 @@
 package io.nonet.jobs.internal.mistakes;
 
+import io.nonet.jobs.internal.model.JobReader;
+import io.nonet.jobs.internal.template.TemplateValues;
 import static io.nonet.client.internal.JsonNodes.forEachField;
 
 import com.fasterxml.jackson.core.JsonPointer;
@@ -14,7 +16,6 @@ import io.nonet.jobs.internal.model.Origin;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.outline.BlockLines;
-import io.nonet.jobs.internal.template.TemplateData;
 import io.nonet.jobs.internal.values.Texts;
 import io.nonet.observe.internal.VisibleText;
 import java.util.ArrayList;
@@ -65,7 +66,7 @@ public final class References {
     /** @param source the text of the job's file */
     public References(JobSpec spec, String source) {
         JsonNode json = spec.json();
-        this.job = JobModel.of(spec);
+        this.job = JobReader.read(spec);
         this.lines = BlockLines.of(json, source);
         this.source = source;
         collect(JsonPointer.empty(), "", "", json);
@@ -192,7 +193,7 @@ public final class References {
     /** The settings whose whole value names something, and that no Nomad validates here. */
     private void checkName(Text text) {
         String name = text.value;
-        if (name.isEmpty() || name.contains("${") || name.contains(TemplateData.PLACEHOLDER)) {
+        if (name.isEmpty() || name.contains("${") || name.contains(TemplateValues.PLACEHOLDER)) {
             return;
         }
         switch (text.path) {
@@ -301,6 +302,6 @@ public final class References {
     }
 
     private void wrong(Text text, String what) {
-        mistakes.add(text.origin.obstacle(VisibleText.of(owner(text) + " " + what)));
+        mistakes.add(Obstacle.at(text.origin, VisibleText.of(owner(text) + " " + what)));
     }
 }

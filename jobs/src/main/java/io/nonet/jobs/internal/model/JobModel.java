@@ -1,7 +1,5 @@
 package io.nonet.jobs.internal.model;
 
-import io.nonet.client.nomad.JobSpec;
-import io.nonet.jobs.internal.outline.BlockLines;
 import io.nonet.jobs.internal.template.TemplateData;
 import java.util.List;
 import java.util.Optional;
@@ -41,21 +39,6 @@ public record JobModel(
             requiredMeta = List.copyOf(requiredMeta);
             optionalMeta = List.copyOf(optionalMeta);
         }
-    }
-
-    /** A job whose blocks have no file and no lines. */
-    public static JobModel of(JobSpec spec) {
-        return of(spec, "", "");
-    }
-
-    /**
-     * A job with the lines of its blocks.
-     *
-     * @param text that of the file from which Nomad has made the JSON
-     */
-    public static JobModel of(JobSpec spec, String file, String text) {
-        BlockLines lines = BlockLines.of(spec.json(), file.startsWith(Origin.NONETS_OWN) ? "" : text);
-        return new JobReader(spec, pointer -> new Origin(pointer, file, lines.line(pointer))).job();
     }
 
     @Override
@@ -133,5 +116,16 @@ public record JobModel(
 
     public List<ProxyBlock> proxies() {
         return groups.stream().flatMap(group -> group.proxies().stream()).toList();
+    }
+
+    /** Why each task of a job that asks for some does not run without the user's consent. */
+    public static List<Obstacle> askedBy(JobModel job) {
+        return job.tasks().stream()
+                .filter(task -> !task.settings().get().privileges().areNone())
+                .map(task -> Obstacle.at(task.settings()
+                        .get()
+                        .origin(), "task " + task.name() + " "
+                                + task.settings().get().privileges().lackConsent()))
+                .toList();
     }
 }

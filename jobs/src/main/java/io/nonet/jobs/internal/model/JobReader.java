@@ -1,5 +1,6 @@
 package io.nonet.jobs.internal.model;
 
+import io.nonet.jobs.internal.outline.BlockLines;
 import io.nonet.client.nomad.JobSpec;
 import java.util.HashMap;
 import java.util.Locale;
@@ -12,7 +13,7 @@ import java.util.stream.Stream;
  * Reads a job's JSON into a {@link JobModel}, down to its task groups. Besides the readers, only code that changes a job knows Nomad's
  * names of fields.
  */
-final class JobReader {
+public final class JobReader {
 
     private final JobSpec spec;
     private final Block job;
@@ -61,7 +62,7 @@ final class JobReader {
                 group.number("Scaling/Max"),
                 group.blocks("Networks").stream()
                         .map(network -> new GroupBlock.Network(
-                                network.origin(), network.text("Mode"), TaskReader.ports(network)))
+                                network.origin(), network.text("Mode"), ServiceReader.ports(network)))
                         .toList(),
                 group.blocks("Volumes").stream()
                         .map(volume -> new GroupBlock.Volume(
@@ -181,4 +182,21 @@ final class JobReader {
         known.values().removeIf(value -> value.contains("${"));
         return known;
     }
+
+
+    /** A job whose blocks have no file and no lines. */
+    public static JobModel read(JobSpec spec) {
+        return read(spec, "", "");
+    }
+
+    /**
+     * A job with the lines of its blocks.
+     *
+     * @param text that of the file from which Nomad has made the JSON
+     */
+    public static JobModel read(JobSpec spec, String file, String text) {
+        BlockLines lines = BlockLines.of(spec.json(), file.startsWith(Origin.NONETS_OWN) ? "" : text);
+        return new JobReader(spec, pointer -> new Origin(pointer, file, lines.line(pointer))).job();
+    }
+
 }

@@ -27,10 +27,6 @@ public record Lookup(String service, boolean inNomad) {
         return BY_DNS.matcher(COMMENT_LINE.matcher(text).replaceAll("")).find();
     }
 
-    public boolean finds(ServiceBlock registered) {
-        return registered.isInNomad() == inNomad && registered.mayBeNamed(service);
-    }
-
     public String provider() {
         return inNomad ? "Nomad" : "Consul";
     }

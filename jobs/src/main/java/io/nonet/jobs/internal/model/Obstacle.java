@@ -96,4 +96,11 @@ public record Obstacle(
     public String toString() {
         return text;
     }
+
+
+    /** A reason in this block why its job cannot run. */
+    public static Obstacle at(Origin origin, String statement) {
+        return Obstacle.of(statement).prefixed(origin.locate("")).about(List.of(origin));
+    }
+
 }

@@ -1,6 +1,5 @@
 package io.nonet.jobs.internal.model;
 
-import java.util.List;
 
 /**
  * The location of a block of a job: its place in the job's JSON, and its file and line.
@@ -17,11 +16,6 @@ public record Origin(String pointer, String file, int line) {
     /** A message about the block, after its line if that is known. */
     public String locate(String message) {
         return line == 0 ? message : "line " + line + ": " + message;
-    }
-
-    /** A reason in this block why its job cannot run. */
-    public Obstacle obstacle(String statement) {
-        return Obstacle.of(statement).prefixed(locate("")).about(List.of(this));
     }
 
     /** Whether it is inside another block. */

@@ -23,18 +23,6 @@ public record Privileges(boolean privileged, List<String> capabilities) {
                         .toList());
     }
 
-    /** Why each task of a job that asks for some does not run without the user's consent. */
-    public static List<Obstacle> askedBy(JobModel job) {
-        return job.tasks().stream()
-                .filter(task -> !task.settings().get().privileges().areNone())
-                .map(task -> task.settings()
-                        .get()
-                        .origin()
-                        .obstacle("task " + task.name() + " "
-                                + task.settings().get().privileges().lackConsent()))
-                .toList();
-    }
-
     /** Says why a task with these privileges does not run without the user's consent, in words that follow the task's name. */
     public String lackConsent() {
         return "asks for " + this + ", which reaches this host's kernel. Allow it with --allow-privileged";

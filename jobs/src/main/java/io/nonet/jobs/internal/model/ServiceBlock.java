@@ -164,4 +164,11 @@ public record ServiceBlock(
     public String toString() {
         return "service " + name;
     }
+
+
+    /** Whether a lookup of this name, in Consul or in Nomad, finds the service. */
+public boolean isFoundBy(Lookup lookup) {
+        return isInNomad() == lookup.inNomad() && mayBeNamed(lookup.service());
+    }
+
 }

@@ -169,7 +169,7 @@ record ServiceReader(String jobId, String jobName, String group) {
                                 task.hasAny("Config") || !task.text("Driver").isEmpty()),
                 Hidden.of(task.givenText("Config/image")
                         .orElse(kind == ProxyBlock.Kind.PROXY ? ProxyBlock.SIDECAR_IMAGE : ProxyBlock.GATEWAY_IMAGE)),
-                TaskReader.resources(task.block("Resources")));
+                resources(task.block("Resources")));
     }
 
     private static List<String> listensOn(ProxyBlock.Kind kind, Block service, List<ProxyBlock.Route> routes) {
@@ -224,5 +224,29 @@ record ServiceReader(String jobId, String jobName, String group) {
 
     private static boolean isName(String name) {
         return name.matches("\\w[\\w.-]*");
+    }
+
+    static ResourcesBlock resources(Block resources) {
+        return new ResourcesBlock(
+                resources.origin(),
+                resources.number("CPU"),
+                resources.number("MemoryMB"),
+                resources.number("Cores").orElse(0),
+                resources.hasAny("Devices"),
+                resources.blocks("Networks").stream()
+                        .flatMap(network -> ports(network).stream())
+                        .toList());
+    }
+
+    static List<PortBlock> ports(Block network) {
+        return Stream.of("ReservedPorts", "DynamicPorts")
+                .flatMap(kind -> network.blocks(kind).stream())
+                .map(port -> new PortBlock(
+                        port.origin(),
+                        port.text("Label"),
+                        port.number("Value").orElse(0),
+                        port.number("To").orElse(0),
+                        port.text("HostNetwork")))
+                .toList();
     }
 }

@@ -64,7 +64,7 @@ final class TaskReader {
                 Hidden.of(task.map("Env")),
                 task.text("Config/network_mode"),
                 task.texts("Config/ports"),
-                resources(task.block("Resources")),
+                ServiceReader.resources(task.block("Resources")),
                 task.blocks("Artifacts").stream().map(TaskReader::artifact).toList(),
                 task.blocks("Identities").stream().map(TaskReader::identity).toList(),
                 task.blocks("Secrets").stream()
@@ -147,30 +147,6 @@ final class TaskReader {
                         mounts(task.block("Config")).stream().map(TaskBlock.Mount::destination),
                         task.blocks("VolumeMounts").stream().map(mount -> mount.text("Destination")))
                 .map(Mounts::normalize)
-                .toList();
-    }
-
-    static ResourcesBlock resources(Block resources) {
-        return new ResourcesBlock(
-                resources.origin(),
-                resources.number("CPU"),
-                resources.number("MemoryMB"),
-                resources.number("Cores").orElse(0),
-                resources.hasAny("Devices"),
-                resources.blocks("Networks").stream()
-                        .flatMap(network -> ports(network).stream())
-                        .toList());
-    }
-
-    static List<PortBlock> ports(Block network) {
-        return Stream.of("ReservedPorts", "DynamicPorts")
-                .flatMap(kind -> network.blocks(kind).stream())
-                .map(port -> new PortBlock(
-                        port.origin(),
-                        port.text("Label"),
-                        port.number("Value").orElse(0),
-                        port.number("To").orElse(0),
-                        port.text("HostNetwork")))
                 .toList();
     }
 

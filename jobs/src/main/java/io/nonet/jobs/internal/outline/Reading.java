@@ -17,38 +17,34 @@ public record Reading(
         Optional<FileScope> scope,
         boolean isHcl1,
         Hidden<List<String>> secrets,
-        OwnBuilds builds,
+        
         boolean isVersionChosen,
         boolean isOldVersion) {
     public static final Reading USUAL =
-            new Reading(Optional.empty(), false, Hidden.of(List.of()), OwnBuilds.NONE, false, false);
+            new Reading(Optional.empty(), false, Hidden.of(List.of()), false, false);
 
     public FileScope scopeOf(Path jobFile) {
         return scope.orElseGet(() -> FileScope.of(jobFile, Path.of("")));
     }
 
     public Reading in(FileScope other) {
-        return new Reading(Optional.of(other), isHcl1, secrets, builds, isVersionChosen, isOldVersion);
+        return new Reading(Optional.of(other), isHcl1, secrets, isVersionChosen, isOldVersion);
     }
 
     public Reading asHcl1() {
-        return new Reading(scope, true, secrets, builds, isVersionChosen, isOldVersion);
+        return new Reading(scope, true, secrets, isVersionChosen, isOldVersion);
     }
 
     public Reading asOldVersion() {
-        return new Reading(scope, isHcl1, secrets, builds, isVersionChosen, true);
+        return new Reading(scope, isHcl1, secrets, isVersionChosen, true);
     }
 
     public Reading hiding(List<String> texts) {
-        return new Reading(scope, isHcl1, Hidden.of(texts), builds, isVersionChosen, isOldVersion);
-    }
-
-    public Reading with(OwnBuilds other) {
-        return new Reading(scope, isHcl1, secrets, other, isVersionChosen, isOldVersion);
+        return new Reading(scope, isHcl1, Hidden.of(texts), isVersionChosen, isOldVersion);
     }
 
     /** Says whether the user has chosen Nomad's version, even if that is the default one. */
     public Reading withVersionChosen(boolean isChosen) {
-        return new Reading(scope, isHcl1, secrets, builds, isChosen, isOldVersion);
+        return new Reading(scope, isHcl1, secrets, isChosen, isOldVersion);
     }
 }

@@ -1,9 +1,9 @@
 package io.nonet.jobs.internal.placement;
 
+import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobEditor;
-import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.PlacementRules;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
@@ -20,8 +20,6 @@ import java.util.stream.Stream;
  * jobs are changed to ask for that instead.
  */
 public final class ClientProperties {
-    public static final String DATACENTER = "node.datacenter";
-    public static final String POOL = "node.pool";
     public static final String CLASS = "node.class";
     public static final String META = "meta.";
     /** Both are the name of the node. */
@@ -41,7 +39,7 @@ public final class ClientProperties {
             "1",
             "attr.os.signals",
             "SIGALRM,SIGHUP,SIGINT,SIGKILL,SIGQUIT,SIGTERM,SIGUSR1,SIGUSR2,SIGWINCH",
-            POOL,
+            Constraint.POOL,
             "default");
 
     private ClientProperties() {}
@@ -80,9 +78,9 @@ public final class ClientProperties {
                     || constraint.holds(Optional.ofNullable(meta.get(property.substring(META.length()))));
         }
         return switch (property) {
-            case DATACENTER -> constraint.holds(Optional.of(topology.datacenter(client)));
+            case Constraint.DATACENTER -> constraint.holds(Optional.of(topology.datacenter(client)));
             case CLASS -> constraint.holds(client.client().nodeClass().or(() -> Optional.of("")));
-            case POOL -> constraint.holds(client.client().pool().or(() -> usual(POOL)));
+            case Constraint.POOL -> constraint.holds(client.client().pool().or(() -> usual(Constraint.POOL)));
             default -> !NAMES.contains(property) || constraint.holds(Optional.of(client.name()));
         };
     }
@@ -96,7 +94,7 @@ public final class ClientProperties {
     /** The job, asking the clients' {@code meta} for the properties that it has. Of a masked value it only asks whether it is set. */
     public static JobSpec redirect(JobSpec spec, Topology topology) {
         JobEditor editor = new JobEditor(spec);
-        for (GroupBlock group : JobModel.of(spec).groups()) {
+        for (GroupBlock group : JobReader.read(spec).groups()) {
             PlacementRules rules = group.placement();
             Stream.concat(rules.constraints().stream(), rules.affinities().stream())
                     .forEach(rule -> {

@@ -17,10 +17,13 @@ import java.util.stream.Stream;
  * scheduler/feasible.go} of Nomad 1.6.3.
  */
 public record Constraint(String left, String operator, String right) {
+    public static final String DATACENTER = "node.datacenter";
+
+    public static final String POOL = "node.pool";
+
+
     public static final String DISTINCT_HOSTS = "distinct_hosts";
     public static final String DISTINCT_PROPERTY = "distinct_property";
-    /** How many different values there are at least, where any will do. */
-    static final int VARIANTS = 50;
 
     public static Constraint of(PlacementRules.Rule rule) {
         return new Constraint(rule.left(), rule.operator(), rule.right());
@@ -35,11 +38,11 @@ public record Constraint(String left, String operator, String right) {
                 .toList());
         List<String> datacenters = group.placement().datacenters();
         if (!datacenters.isEmpty() && !datacenters.contains("*")) {
-            all.add(new Constraint("${" + ClientProperties.DATACENTER + "}", "in", String.join(",", datacenters)));
+            all.add(new Constraint("${" + DATACENTER + "}", "in", String.join(",", datacenters)));
         }
         String pool = group.placement().nodePool();
         if (!pool.equals("all")) {
-            all.add(new Constraint("${" + ClientProperties.POOL + "}", "=", pool.isEmpty() ? "default" : pool));
+            all.add(new Constraint("${" + POOL + "}", "=", pool.isEmpty() ? "default" : pool));
         }
         return all;
     }
@@ -70,7 +73,7 @@ public record Constraint(String left, String operator, String right) {
         return switch (operator) {
             case "=", "==", "is" -> first.equals(second);
             case "!=", "not" -> !first.equals(second);
-            case "<", "<=", ">", ">=" -> isInOrder(operator, compare(first, second));
+            case "<", "<=", ">", ">=" -> VersionConstraint.isInOrder(operator, compare(first, second));
             case "is_set" -> true;
             case "version", "semver" -> VersionConstraint.holds(first, second);
             case "regexp" -> new GoRegexp(second).isFoundIn(first);
@@ -82,10 +85,6 @@ public record Constraint(String left, String operator, String right) {
                                 name -> new GoRegexp("^\\Q" + name.replace("*", "\\E.*\\Q") + "\\E$").isFoundIn(first));
             default -> false;
         };
-    }
-
-    static boolean isInOrder(String operator, int order) {
-        return order == 0 ? operator.endsWith("=") : (order < 0) == operator.startsWith("<");
     }
 
     private static int compare(String first, String second) {
@@ -113,7 +112,7 @@ public record Constraint(String left, String operator, String right) {
         return Stream.of(
                         constraints.stream().flatMap(Constraint::candidates),
                         Stream.of(ofSets),
-                        IntStream.rangeClosed(1, VARIANTS).mapToObj(number -> word + "-" + number))
+                        IntStream.rangeClosed(1, GoRegexp.VARIANTS).mapToObj(number -> word + "-" + number))
                 .flatMap(values -> values)
                 .filter(value -> !value.isEmpty())
                 .distinct()

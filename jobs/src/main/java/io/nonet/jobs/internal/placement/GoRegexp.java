@@ -14,6 +14,10 @@ import java.util.stream.Stream;
 
 /** A regular expression as Nomad's operator {@code regexp} reads it. */
 record GoRegexp(String text) {
+    /** How many different values there are at least, where any will do. */
+    static final int VARIANTS = 50;
+
+
     private static final Pattern REPEAT = Pattern.compile("(\\d+),?}");
     /** Nested counts multiply the size of the compiled expression, and of its examples. */
     private static final double MOST_REPEATS = 100_000;
@@ -65,7 +69,7 @@ record GoRegexp(String text) {
         }
         // "^web-" stands for many names, "web-1" for one.
         return examples.size() == 1 && !examples.get(0).matches(".*\\d")
-                ? IntStream.rangeClosed(0, Constraint.VARIANTS)
+                ? IntStream.rangeClosed(0, VARIANTS)
                         .mapToObj(n -> examples.get(0) + (n == 0 ? "" : n))
                         .toList()
                 : examples;

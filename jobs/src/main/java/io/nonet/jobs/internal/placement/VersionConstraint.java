@@ -31,7 +31,7 @@ final class VersionConstraint {
             case "", "=" -> order == 0;
             case "!=" -> order != 0;
             case "~>" -> order >= 0 && Arrays.equals(padded, 0, bound.length - 1, bound, 0, bound.length - 1);
-            default -> Constraint.isInOrder(operator, order);
+            default -> isInOrder(operator, order);
         };
     }
 
@@ -54,5 +54,9 @@ final class VersionConstraint {
 
     private static int[] numbers(String version) {
         return Stream.of(version.split("\\.", -1)).mapToInt(Integer::parseInt).toArray();
+    }
+
+    static boolean isInOrder(String operator, int order) {
+        return order == 0 ? operator.endsWith("=") : (order < 0) == operator.startsWith("<");
     }
 }

@@ -158,9 +158,9 @@ public final class ClientOffer {
     /** The agent's setting behind a property, such as {@code client.meta.rack}. */
     public static String keyOf(String property) {
         return switch (property) {
-            case ClientProperties.DATACENTER -> "datacenter";
+            case Constraint.DATACENTER -> "datacenter";
             case ClientProperties.CLASS -> "client.node_class";
-            case ClientProperties.POOL -> "client.node_pool";
+            case Constraint.POOL -> "client.node_pool";
             default -> SWITCHED.getOrDefault(property, "client." + property);
         };
     }

@@ -12,6 +12,6 @@ import io.nonet.observe.internal.VisibleText;
 record Objection(Origin block, String words) {
     /** @param who such as {@code your clients} */
     Obstacle by(String who) {
-        return block.obstacle(who + " would refuse this: " + VisibleText.of(words));
+        return Obstacle.at(block, who + " would refuse this: " + VisibleText.of(words));
     }
 }

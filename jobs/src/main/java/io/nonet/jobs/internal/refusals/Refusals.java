@@ -1,5 +1,6 @@
 package io.nonet.jobs.internal.refusals;
 
+import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.topology.profiles.internal.LikeNotes;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.nomad.JobSpec;
@@ -213,7 +214,7 @@ public final class Refusals {
     /** Whether only a client with Docker's {@code volumes.enabled} runs a job. */
     public static boolean needsDockerVolumes(JobSpec spec) {
         List<String> deeds = new ArrayList<>();
-        JobModel.of(spec).tasks().stream()
+        JobReader.read(spec).tasks().stream()
                 .filter(task -> task.driver().equals("docker"))
                 .forEach(task -> TaskRules.findVolumes(task, spec.json(), (block, deed) -> deeds.add(deed)));
         return !deeds.isEmpty();

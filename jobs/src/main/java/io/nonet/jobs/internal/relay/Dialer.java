@@ -3,7 +3,6 @@ package io.nonet.jobs.internal.relay;
 import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;
-import javax.net.SocketFactory;
 
 /** Opens connections from the host to an instance of a service inside the cluster. */
 public interface Dialer {
@@ -16,9 +15,4 @@ public interface Dialer {
 
     /** Fails if a connection on which nothing else will be sent has reached only a proxy. */
     default void requireReached(Socket socket) throws IOException {}
-
-    /** Returns its sockets, for OkHttp. */
-    default SocketFactory sockets() {
-        return new DialerSockets(this);
-    }
 }

@@ -6,10 +6,10 @@ import java.time.Duration;
 import javax.net.SocketFactory;
 
 /** A socket factory that lets OkHttp connect through a {@link Dialer}. OkHttp asks only for sockets that are not connected yet. */
-final class DialerSockets extends SocketFactory {
+public final class DialerSockets extends SocketFactory {
     private final Dialer dialer;
 
-    DialerSockets(Dialer dialer) {
+    public DialerSockets(Dialer dialer) {
         this.dialer = dialer;
     }
 

@@ -91,9 +91,4 @@ public record Key(
     public boolean isSecret() {
         return name.equals("secret");
     }
-
-    /** The error for a problem such as {@code expected a number, found x}. */
-    public WrongSettingException wrong(String problem) {
-        return new WrongSettingException(this, option() + ": " + problem);
-    }
 }

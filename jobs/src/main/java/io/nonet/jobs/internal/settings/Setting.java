@@ -50,7 +50,7 @@ public record Setting(Key key, int line, List<Given> values) {
     private static Given given(Key key, String text) {
         int sign = key.shape() == Shape.NAMED ? text.indexOf('=') : -1;
         if (key.shape() == Shape.NAMED && sign < 0) {
-            throw key.wrong("expected " + key.label() + ", found no equals sign");
+            throw WrongSettingException.wrong(key, "expected " + key.label() + ", found no equals sign");
         }
         return new Given(text.substring(0, Math.max(0, sign)), Source.TEXT, text.substring(sign + 1));
     }
@@ -96,7 +96,7 @@ public record Setting(Key key, int line, List<Given> values) {
         try {
             return Path.of(text);
         } catch (InvalidPathException e) {
-            throw key.wrong("expected a path that this host can have, found " + text);
+            throw WrongSettingException.wrong(key, "expected a path that this host can have, found " + text);
         }
     }
 

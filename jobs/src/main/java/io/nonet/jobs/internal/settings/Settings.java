@@ -113,7 +113,7 @@ public record Settings(Map<String, Setting> byName) {
         try {
             return text(key).map(Durations::parse);
         } catch (IllegalArgumentException e) {
-            throw key.wrong(String.valueOf(e.getMessage()));
+            throw WrongSettingException.wrong(key, String.valueOf(e.getMessage()));
         }
     }
 
@@ -121,7 +121,7 @@ public record Settings(Map<String, Setting> byName) {
         try {
             return text(key).map(Long::parseLong);
         } catch (NumberFormatException e) {
-            throw key.wrong("expected a whole number, found '" + text(key).orElse("") + "'");
+            throw WrongSettingException.wrong(key, "expected a whole number, found '" + text(key).orElse("") + "'");
         }
     }
 
@@ -130,7 +130,7 @@ public record Settings(Map<String, Setting> byName) {
                 .map(text -> Stream.of(type.getEnumConstants())
                         .filter(value -> Key.word(value).equalsIgnoreCase(text))
                         .findFirst()
-                        .orElseThrow(() -> key.wrong(
+                        .orElseThrow(() -> WrongSettingException.wrong(key, 
                                 "expected one of " + String.join(", ", key.choices()) + ", found '" + text + "'")));
     }
 

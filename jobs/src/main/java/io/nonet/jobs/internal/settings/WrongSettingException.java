@@ -16,4 +16,7 @@ public final class WrongSettingException extends RuntimeException {
     public String key() {
         return key;
     }
+
+/** The exception for a problem with the value of a key; the message begins with its option. */
+public static WrongSettingException wrong(Key key, String problem) { return new WrongSettingException(key, key.option() + ": " + problem); }
 }

@@ -1,10 +1,10 @@
 package io.nonet.jobs.internal.standin;
 
+import io.nonet.jobs.internal.template.TemplateValues;
 import io.nonet.jobs.internal.model.JobEditor;
 import io.nonet.jobs.internal.model.Mounts;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.model.TemplateBlock;
-import io.nonet.jobs.internal.template.TemplateData;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -33,7 +33,7 @@ final class StandInFiles {
                 madeUp.accept("the template " + template.sourcePath().get());
                 editor.at(template.origin())
                         .put("SourcePath", "")
-                        .put("EmbeddedTmpl", "# " + TemplateData.PLACEHOLDER + "\n");
+                        .put("EmbeddedTmpl", "# " + TemplateValues.PLACEHOLDER + "\n");
             }
         }
         for (TaskBlock.Artifact artifact : task.artifacts()) {
@@ -60,7 +60,7 @@ final class StandInFiles {
                     .withArrayProperty("Templates")
                     .addObject()
                     .put("DestPath", Mounts.inTask(path))
-                    .put("EmbeddedTmpl", TemplateData.PLACEHOLDER + "\n")
+                    .put("EmbeddedTmpl", TemplateValues.PLACEHOLDER + "\n")
                     .put("ChangeMode", "noop");
         }
     }

@@ -1,5 +1,6 @@
 package io.nonet.jobs.internal.standin;
 
+import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.cluster.internal.RunningCluster;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -95,12 +96,12 @@ public final class StandIns {
      */
     public StandIns(JobSpec given, Predicate<String> isMadeUp) {
         this.isMadeUp = isMadeUp;
-        job = JobModel.of(given);
+        job = JobReader.read(given);
         editor = new JobEditor(given);
         StandInPlatform.adapt(job, editor, changes::add);
         List<List<String>> prepared = job.groups().stream().map(this::prepare).toList();
         // The ports of a stand-in depend on the drivers, networks and checks as they are now.
-        List<GroupBlock> groups = JobModel.of(editor.spec()).groups();
+        List<GroupBlock> groups = JobReader.read(editor.spec()).groups();
         for (int i = 0; i < groups.size(); i++) {
             changes.addAll(prepared.get(i));
             replace(groups.get(i));

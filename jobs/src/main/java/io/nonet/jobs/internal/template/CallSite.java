@@ -37,7 +37,7 @@ final class CallSite {
     private static final Set<String> METHODS = Set.of("Keys", "Values", "Tuples", "Metadata", "Parent", "ItemsMap");
 
     /** This stands in place of a field's name, for the elements of a loop. */
-    static final String ELEMENT = TemplateData.PLACEHOLDER;
+    static final String ELEMENT = TemplateValues.PLACEHOLDER;
 
     final Source source;
     final String function;
@@ -53,7 +53,7 @@ final class CallSite {
     final Map<String, String> items = new LinkedHashMap<>();
 
     /** A value of a key that the template accepts. */
-    String value = TemplateData.PLACEHOLDER;
+    String value = TemplateValues.PLACEHOLDER;
 
     private final Optional<String> fallback;
 
@@ -100,7 +100,7 @@ final class CallSite {
     void takes(List<String> fields, boolean isRequired, String accepted) {
         secret.ifPresent(read -> read.takes(fields, isRequired, accepted));
         if (fields.isEmpty()) {
-            value = TemplateData.typed(value, accepted);
+            value = TemplateValues.typed(value, accepted);
         } else if (source == Source.NOMAD_VARIABLE) {
             int item = fields.get(0).equals("ItemsMap")
                     ? 1
@@ -108,7 +108,7 @@ final class CallSite {
             if (item < fields.size()
                     && !METHODS.contains(fields.get(item))
                     && !fields.get(item).equals(ELEMENT)) {
-                items.merge(fields.get(item), accepted, TemplateData::typed);
+                items.merge(fields.get(item), accepted, TemplateValues::typed);
             }
         }
     }

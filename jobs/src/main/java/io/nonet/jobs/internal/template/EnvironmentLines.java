@@ -113,7 +113,7 @@ final class EnvironmentLines {
         }
         return REFUSED.matcher(literal)
                 .results()
-                .filter(row -> !row.group().contains(TemplateData.PLACEHOLDER)
+                .filter(row -> !row.group().contains(TemplateValues.PLACEHOLDER)
                         && !row.group().strip().equals("{}"))
                 .filter(row -> !isTrimmed(row.start() - 1, -1) && !isTrimmed(row.end(), 1))
                 .findFirst()

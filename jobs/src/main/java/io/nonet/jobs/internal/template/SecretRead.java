@@ -48,9 +48,9 @@ public final class SecretRead {
     public static SecretRead ofBlock(String path, int version, List<String> keys) {
         SecretRead read = new SecretRead("secret", path, false, true);
         List<String> data = List.of("Data", "data").subList(0, version);
-        read.takes(data, false, TemplateData.PLACEHOLDER);
+        read.takes(data, false, TemplateValues.PLACEHOLDER);
         keys.forEach(key ->
-                read.takes(Stream.concat(data.stream(), Stream.of(key)).toList(), true, TemplateData.PLACEHOLDER));
+                read.takes(Stream.concat(data.stream(), Stream.of(key)).toList(), true, TemplateValues.PLACEHOLDER));
         return read;
     }
 
@@ -64,7 +64,7 @@ public final class SecretRead {
             parent = parent.get(field) instanceof ObjectNode known ? known : parent.putObject(field);
         }
         String last = fields.getLast();
-        if (!parent.has(last) || parent.path(last).asText().equals(TemplateData.PLACEHOLDER)) {
+        if (!parent.has(last) || parent.path(last).asText().equals(TemplateValues.PLACEHOLDER)) {
             parent.put(last, accepted);
         }
         if (isRequired) {

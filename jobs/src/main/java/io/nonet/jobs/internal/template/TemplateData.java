@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 
 /** The Consul keys and Nomad variables that templates read, each with a value that its template accepts. */
 public final class TemplateData {
-    public static final String PLACEHOLDER = "placeholder";
 
     /** Values by path. */
     public final Map<String, String> keys = new TreeMap<>();
@@ -35,7 +34,7 @@ public final class TemplateData {
     private static TemplateData of(List<GoTemplate> templates, boolean optional) {
         TemplateData data = new TemplateData();
         templates.forEach(template -> data.add(template, optional));
-        data.variables.values().stream().filter(Map::isEmpty).forEach(items -> items.put(PLACEHOLDER, PLACEHOLDER));
+        data.variables.values().stream().filter(Map::isEmpty).forEach(items -> items.put(TemplateValues.PLACEHOLDER, TemplateValues.PLACEHOLDER));
         return data;
     }
 
@@ -56,23 +55,18 @@ public final class TemplateData {
             }
             String prefix = site.path.endsWith("/") ? site.path : site.path + "/";
             switch (site.function) {
-                case "key", "keyExists" -> keys.merge(site.path, site.value, TemplateData::typed);
-                case "ls", "safeLs" -> prefixes.put(prefix, prefix + PLACEHOLDER);
-                case "tree", "safeTree" -> prefixes.put(prefix, prefix + PLACEHOLDER + "/" + PLACEHOLDER);
+                case "key", "keyExists" -> keys.merge(site.path, site.value, TemplateValues::typed);
+                case "ls", "safeLs" -> prefixes.put(prefix, prefix + TemplateValues.PLACEHOLDER);
+                case "tree", "safeTree" -> prefixes.put(prefix, prefix + TemplateValues.PLACEHOLDER + "/" + TemplateValues.PLACEHOLDER);
                 case "nomadVar", "nomadVarExists" -> {
                     Map<String, String> items = variables.computeIfAbsent(site.path, path -> new TreeMap<>());
                     // The variable may have got where its fields cannot be followed, such as into a named template.
                     Stream.of(site.items, template.otherFields)
                             .forEach(some ->
-                                    some.forEach((item, value) -> items.merge(item, value, TemplateData::typed)));
+                                    some.forEach((item, value) -> items.merge(item, value, TemplateValues::typed)));
                 }
                 default -> {}
             }
         }
-    }
-
-    /** Returns the more specific of two values that uses of the same data accept. */
-    static String typed(String one, String other) {
-        return one.equals(PLACEHOLDER) ? other : one;
     }
 }

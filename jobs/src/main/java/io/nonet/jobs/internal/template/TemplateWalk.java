@@ -128,7 +128,7 @@ final class TemplateWalk {
             }
             String plain = beginsVariable && !has(":=", "=", "with", "if", "range")
                     ? EnvironmentLines.NAME + "1"
-                    : TemplateData.PLACEHOLDER;
+                    : TemplateValues.PLACEHOLDER;
             return has("base64Decode", "base64URLDecode")
                     ? Base64.getEncoder().encodeToString(plain.getBytes(UTF_8))
                     : plain;
@@ -242,7 +242,7 @@ final class TemplateWalk {
             if (!(value instanceof Answer answer) || answer.fields().size() + names.size() > DEEPEST) {
                 names.stream()
                         .filter(name -> !name.equals(CallSite.ELEMENT) && name.matches("[\\w.-]+"))
-                        .forEach(name -> otherFields.merge(name, accepted, TemplateData::typed));
+                        .forEach(name -> otherFields.merge(name, accepted, TemplateValues::typed));
                 return names.isEmpty() ? value : UNKNOWN;
             }
             List<String> all =

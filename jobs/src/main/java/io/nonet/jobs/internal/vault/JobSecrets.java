@@ -1,5 +1,6 @@
 package io.nonet.jobs.internal.vault;
 
+import io.nonet.jobs.internal.model.JobReader;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.internal.Json;
 import io.nonet.client.nomad.JobSpec;
@@ -29,7 +30,7 @@ public final class JobSecrets {
     public JobSecrets(JobSpec spec, Map<String, Map<String, String>> given) {
         this.spec = spec;
         this.given = given;
-        this.job = JobModel.of(spec);
+        this.job = JobReader.read(spec);
         this.reads = job.groups().stream()
                 .filter(group -> group.count() > 0)
                 .flatMap(group -> group.tasks().stream())

@@ -1,17 +1,19 @@
 package io.nonet.jobs.internal.fit;
 
+import io.nonet.jobs.internal.prepare.JobObstacles;
+import io.nonet.jobs.internal.model.JobReader;
+import io.nonet.jobs.internal.prepare.JobAdapter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.nomad.JobSpec;
-import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.ObstacleList;
 import io.nonet.jobs.internal.placement.ClientProperties;
 import io.nonet.jobs.testing.TestingJob;
-import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobNeeds;
-import io.nonet.scenarios.workload.Substitutes;
+import io.nonet.jobs.internal.prepare.Substitutes;
 import io.nonet.topology.Layout;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
@@ -152,7 +154,7 @@ class ClusterFitTest {
         FittedCluster fitted = fit(job);
 
         assertThat(having(fitted, "db")).hasSize(clients);
-        Substitutes told = job.substitutesOn(fitted.topology());
+        Substitutes told = JobObstacles.substitutesOn(job, fitted.topology());
         assertThat(told.madeUp()).hasSize(clients == 1 ? 1 : 0);
         assertThat(told.notChecked()).hasSameSizeAs(told.madeUp()).allMatch(line -> line.contains("db=each"));
     }
@@ -286,7 +288,7 @@ class ClusterFitTest {
 
     private static List<NodeSpec> allowing(FittedCluster fitted, AdaptedJob job) {
         return ClientProperties.allowing(
-                fitted.topology(), JobModel.of(job.spec()).groups().get(0));
+                fitted.topology(), JobReader.read(job.spec()).groups().get(0));
     }
 
     private static ClusterFit from(Topology base) {
@@ -310,6 +312,6 @@ class ClusterFitTest {
         ObjectNode fields =
                 (ObjectNode) TestingJob.job("{" + ofJob + "}").json().at("/TaskGroups/0");
         JobSpec spec = TestingJob.job("{'Name': 'web', " + ofGroup + "}").with(job -> job.setAll(fields));
-        return AdaptedJob.of(new JobFile("shop.nomad", "").withNeeds(needs), any -> spec);
+        return JobAdapter.of(new JobFile("shop.nomad", "").withNeeds(needs), any -> spec);
     }
 }

@@ -1,9 +1,9 @@
 package io.nonet.jobs.internal.mistakes;
 
+import io.nonet.jobs.internal.model.JobReader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.nomad.JobSpec;
-import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.standin.StandIns;
 import io.nonet.jobs.testing.TestingJob;
@@ -107,7 +107,7 @@ class FileMistakesTest {
     void aStandInKeepsAnUnknownOptionForItsDriverToJudge() {
         JobSpec job = TestingJob.job("{'Name':'g'" + task("docker", "'image':'a','restart':'always','tty':true") + "}");
 
-        assertThat(JobModel.of(new StandIns(job, text -> false).spec)
+        assertThat(JobReader.read(new StandIns(job, text -> false).spec)
                         .tasks()
                         .get(0)
                         .settings()
@@ -156,11 +156,11 @@ class FileMistakesTest {
         JobSpec job = TestingJob.job(
                 "{'Name':'g','Tasks':[{'Name':'t','Templates':[{'EmbeddedTmpl':'{{ " + function + " `a` }}'}]}]}");
 
-        assertThat(FileMistakes.of(job, JobModel.of(job), Topology.nineNodes().withVersion(Agent.NOMAD, nomad)))
+        assertThat(FileMistakes.of(job, JobReader.read(job), Topology.nineNodes().withVersion(Agent.NOMAD, nomad)))
                 .hasSize(mistakes);
-        assertThat(new LaterChanges(job, JobModel.of(job)).gapsOn(Topology.nineNodes()))
+        assertThat(new LaterChanges(job, JobReader.read(job)).gapsOn(Topology.nineNodes()))
                 .hasSize(gaps);
-        assertThat(new LaterChanges(job, JobModel.of(job))
+        assertThat(new LaterChanges(job, JobReader.read(job))
                         .gapsOn(Topology.nineNodes().withVersion(Agent.NOMAD, "1.6.3")))
                 .isEmpty();
     }
@@ -171,7 +171,7 @@ class FileMistakesTest {
 
     private static List<String> mistakes(String group, boolean knowsAllNames) {
         JobSpec job = TestingJob.job("{'Name':'g'," + group + "}");
-        return new FileMistakes(job, JobModel.of(job), knowsAllNames)
+        return new FileMistakes(job, JobReader.read(job), knowsAllNames)
                 .all().stream().map(Obstacle::text).toList();
     }
 

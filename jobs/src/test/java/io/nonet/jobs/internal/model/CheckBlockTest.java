@@ -42,7 +42,7 @@ class CheckBlockTest {
     }
 
     private static ServiceBlock service(String fields) {
-        return JobModel.of(TestingJob.job("""
+        return JobReader.read(TestingJob.job("""
                         {'Name': 'web', 'Services': [{'PortLabel': 'http', 'Checks': [
                           {'Interval': 10000000000, 'Timeout': 2000000000, %s}]}]}""".formatted(fields)))
                 .servicesInConsul()

@@ -50,7 +50,7 @@ class LookupTest {
                     .with(json -> json.withObject("/TaskGroups/0/Tasks/0/Templates/0")
                             .put("EmbeddedTmpl", String.join("\n", lines)));
 
-            assertThat(JobModel.of(job).groups().get(0).lookups())
+            assertThat(JobReader.read(job).groups().get(0).lookups())
                     .as("%s", lines)
                     .isEqualTo(expected);
         }
@@ -62,7 +62,7 @@ class LookupTest {
                 {'Tasks':[{'Config':{'args':['--db','db.service.consul']},'Env':{'CACHE':'cache.service.consul:6379'},
                 'Templates':[{'LeftDelim':'[[','RightDelim':']]','EmbeddedTmpl':'[[ service `api` ]] {{ service `other` }}'}]}]}""");
 
-        assertThat(JobModel.of(job).groups().get(0).lookups())
+        assertThat(JobReader.read(job).groups().get(0).lookups())
                 .extracting(Lookup::service)
                 .containsExactlyInAnyOrder("db", "cache", "api");
     }

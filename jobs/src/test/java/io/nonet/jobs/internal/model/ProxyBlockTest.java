@@ -15,7 +15,7 @@ class ProxyBlockTest {
                   {'DestinationName': 'a', 'LocalBindPort': 1, 'Datacenter': 'dc1'}, {'DestinationName': 'b', 'LocalBindPort': 2, 'Datacenter': 'far'},
                   {'DestinationName': '${meta.c}', 'LocalBindPort': 3}]}}}}]}""");
 
-        assertThat(JobModel.of(job).proxies().get(0).routes())
+        assertThat(JobReader.read(job).proxies().get(0).routes())
                 .extracting(route -> route.isLocalIn("dc1"))
                 .containsExactly(true, false, false);
     }

@@ -18,7 +18,7 @@ class ServiceBlockTest {
 
     @Test
     void findsTheServicesOfEachGroup() {
-        List<ServiceBlock> services = JobModel.of(job("""
+        List<ServiceBlock> services = JobReader.read(job("""
                 {'Name': 'web', 'Services': [{'Name': 'shop-web', 'PortLabel': 'http'}], 'Tasks': null},
                 {'Name': 'api', 'Services': null,
                  'Tasks': [{'Name': 'main', 'Services': [{'Name': 'shop-api', 'PortLabel': 'http'}]}]}""")).servicesInConsul();
@@ -93,13 +93,13 @@ class ServiceBlockTest {
     }
 
     private static ServiceBlock only(String group) {
-        List<ServiceBlock> services = JobModel.of(job(group)).servicesInConsul();
+        List<ServiceBlock> services = JobReader.read(job(group)).servicesInConsul();
         assertThat(services).hasSize(1);
         return services.get(0);
     }
 
     private static List<String> names(String group) {
-        return JobModel.of(job(group)).servicesInConsul().stream()
+        return JobReader.read(job(group)).servicesInConsul().stream()
                 .map(ServiceBlock::name)
                 .toList();
     }

@@ -1,5 +1,7 @@
 package io.nonet.jobs.internal.refusals;
 
+import io.nonet.jobs.internal.prepare.JobObstacles;
+import io.nonet.jobs.internal.prepare.JobAdapter;
 import io.nonet.agentfiles.internal.AgentFilesReader;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,7 +9,7 @@ import io.nonet.jobs.internal.fit.ClusterFit;
 import io.nonet.jobs.internal.fit.FittedCluster;
 import io.nonet.jobs.internal.placement.ClientProperties;
 import io.nonet.jobs.testing.TestingJob;
-import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobNeeds;
 import io.nonet.topology.Topology;
@@ -79,9 +81,9 @@ class RefusalsTest {
         String tasks = "'Tasks':[{'Name':'t','Driver':'exec','Config':{'command':'a'}},"
                 + "{'Name':'u','Driver':'exec','Config':{'command':'a'},'Lifecycle':{'Hook':'prestart','Sidecar':%s}}]";
 
-        assertThat(job(topology, JobNeeds.NONE, tasks.formatted(false)).refusals(topology))
+        assertThat(JobObstacles.refusals(job(topology, JobNeeds.NONE, tasks.formatted(false)), topology))
                 .isEmpty();
-        assertThat(job(topology, JobNeeds.NONE, tasks.formatted(true)).refusals(topology))
+        assertThat(JobObstacles.refusals(job(topology, JobNeeds.NONE, tasks.formatted(true)), topology))
                 .hasSize(1);
     }
 
@@ -91,13 +93,12 @@ class RefusalsTest {
         String server = "server { enabled = true, enabled_schedulers = [\"" + scheduler + "\"] }";
         Topology topology = AgentFilesReader.ofTexts("agents", Map.of("server/nomad.d/a.hcl", server, "client/nomad.d/a.hcl", CLIENT), List.of());
 
-        assertThat(job(topology, JobNeeds.NONE, "'Count':1").refusals(topology)).hasSize(refusals);
+        assertThat(JobObstacles.refusals(job(topology, JobNeeds.NONE, "'Count':1"), topology)).hasSize(refusals);
     }
 
     @Test
     void aContainerMayMountItsAllocationsFiles() {
-        assertThat(job(like(""), JobNeeds.NONE, BIND.replace("'/srv:/srv'", "'local/a:/a','../alloc:/b'"))
-                        .refusals(like("")))
+        assertThat(JobObstacles.refusals(job(like(""), JobNeeds.NONE, BIND.replace("'/srv:/srv'", "'local/a:/a','../alloc:/b'")), like("")))
                 .isEmpty();
     }
 
@@ -105,7 +106,7 @@ class RefusalsTest {
     void aStandInForAnotherEngineNeedsNoVolumesOfDocker() {
         AdaptedJob job = job(like(""), JobNeeds.NONE.withStandIns(), BIND.replace("docker", "podman"));
 
-        assertThat(job.refusals(like(""))).isEmpty();
+        assertThat(JobObstacles.refusals(job, like(""))).isEmpty();
         assertThat(job.model().tasks().get(0).mounts()).isEmpty();
     }
 
@@ -149,7 +150,7 @@ class RefusalsTest {
         assertThat(ClientProperties.allowing(
                         fitted.topology(), job.model().groups().get(0)))
                 .hasSize(1);
-        assertThat(job(topology, JobNeeds.NONE, BIND).refusals(topology))
+        assertThat(JobObstacles.refusals(job(topology, JobNeeds.NONE, BIND), topology))
                 .as("where it may land on either kind")
                 .hasSize(1);
     }
@@ -162,7 +163,7 @@ class RefusalsTest {
                     ClusterFit.from(strict, "amd64").allowingPrivileged().fit(List.of(job(strict, needs, group)));
             assertThat(fitted.unmet()).singleElement().asString().contains(setting);
             assertThat(fitted.topology()).isEqualTo(strict);
-            assertThat(job(lenient, needs, group).refusals(lenient)).isEmpty();
+            assertThat(JobObstacles.refusals(job(lenient, needs, group), lenient)).isEmpty();
         }
     }
 
@@ -181,7 +182,7 @@ class RefusalsTest {
     }
 
     private static AdaptedJob job(Topology topology, JobNeeds needs, String group) {
-        return AdaptedJob.of(
+        return JobAdapter.of(
                 new JobFile("shop.nomad", "").withNeeds(needs),
                 topology,
                 any -> TestingJob.job("{'Name':'web'," + group + "}"));

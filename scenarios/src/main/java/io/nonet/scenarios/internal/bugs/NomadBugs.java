@@ -1,6 +1,8 @@
 package io.nonet.scenarios.internal.bugs;
 
-import io.nonet.cluster.internal.CertificateRenewal;
+import io.nonet.jobs.internal.parse.JobParser;
+import io.nonet.jobs.internal.running.JobWaits;
+import io.nonet.procedures.internal.CertificateRenewal;
 import io.nonet.cluster.internal.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,7 +16,7 @@ import io.nonet.cluster.CertificateRotation;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.NodeShell;
-import io.nonet.cluster.internal.Reconfiguration;
+import io.nonet.procedures.internal.Reconfiguration;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.junit.NonetTest;
@@ -22,9 +24,8 @@ import io.nonet.junit.Story;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.scenarios.workload.WorkloadSteps;
-import io.nonet.scenarios.workload.internal.ShippedJobFiles;
-import io.nonet.scenarios.workload.internal.Task;
+import io.nonet.jobs.internal.parse.ShippedJobFiles;
+import io.nonet.jobs.internal.steps.Task;
 import io.nonet.topology.Agent;
 import io.nonet.topology.ConfigurationFile;
 import io.nonet.topology.NodeSpec;
@@ -54,9 +55,9 @@ record NomadBugs(Cluster cluster, Story story) implements BugSteps {
         RunningJob job = start("index", 3);
         Set<String> old = job.runningIds();
         awaitDeployment(job, 0);
-        run(file("index")
+        run(JobParser.of(file("index")
                 .withVariable("count", "4")
-                .withVariable("seconds", "9998")
+                .withVariable("seconds", "9998"))
                 .parse(cluster));
         awaitDeployment(job, 1);
         premise(
@@ -96,7 +97,7 @@ record NomadBugs(Cluster cluster, Story story) implements BugSteps {
     @Bug(summary = "A valid job crashes the client", seenIn = "1.4.3", goneIn = "1.6.3")
     @DisplayName("a bridge network in a task does not crash the client")
     void theClientSurvives() {
-        RunningJob job = run(file("task-network").parse(cluster));
+        RunningJob job = run(JobParser.of(file("task-network")).parse(cluster));
         Supplier<Boolean> hasPanicked = () -> clients().stream()
                 .anyMatch(client ->
                         RunningCluster.of(cluster).machines().of(client).log(Service.NOMAD, 200).contains("newNetworkManager"));
@@ -114,7 +115,7 @@ record NomadBugs(Cluster cluster, Story story) implements BugSteps {
     @Bug(summary = "A new leader ignores prohibit_overlap", seenIn = "1.4.3", goneIn = "1.6.3")
     @DisplayName("a new leader starts no second run of a periodic job")
     void runsDoNotOverlap() {
-        run(file("no-overlap").parse(cluster));
+        run(JobParser.of(file("no-overlap")).parse(cluster));
         ThrowingRunnable oneRun = () -> assertThat(cluster.nomad().jobs().list("no-overlap/periodic-"))
                 .map(JobStub::id)
                 .hasSize(1);
@@ -172,7 +173,7 @@ record NomadBugs(Cluster cluster, Story story) implements BugSteps {
                 "it has a log",
                 await("a line", SOON).pollInterval(Duration.ofSeconds(1)),
                 () -> assertThat(log.get()).contains("version 1"));
-        run(file("sticky").withVariable("version", "2").parse(cluster));
+        run(JobParser.of(file("sticky").withVariable("version", "2")).parse(cluster));
         premise(
                 "another has replaced it",
                 await("a new allocation", SOON),
@@ -201,7 +202,7 @@ record NomadBugs(Cluster cluster, Story story) implements BugSteps {
     @Bug(summary = "distinct_hosts = false acts as true", seenIn = "1.4.3", goneIn = "1.6.3")
     @DisplayName("distinct_hosts with the value false is no constraint")
     void falseIsFalse() {
-        JobSpec job = file("same-hosts").parse(cluster);
+        JobSpec job = JobParser.of(file("same-hosts")).parse(cluster);
         verify(
                 "four allocations fit on three clients",
                 () -> assertThat(cluster.nomad().jobs().plan(job).failedGroups().keySet())
@@ -237,7 +238,7 @@ record NomadBugs(Cluster cluster, Story story) implements BugSteps {
     @Bug(summary = "The out-of-memory kill of an exec task is not reported", seenIn = "1.6.3")
     @DisplayName("a task that runs out of memory is reported so")
     void outOfMemoryIsReported() {
-        RunningJob job = run(file("hungry").parse(cluster));
+        RunningJob job = run(JobParser.of(file("hungry")).parse(cluster));
         premise(
                 "the kernel has killed its task",
                 await("a kill", Polling.READY_AGAIN),
@@ -266,7 +267,7 @@ record NomadBugs(Cluster cluster, Story story) implements BugSteps {
                         .until(() -> cluster.timeline().instant().isAfter(expiry)));
         // That ends the connection which Nomad has open.
         RunningCluster.of(cluster).restarts().restart(RunningCluster.of(cluster).systems().consul(), client);
-        run(file("ghost").parse(cluster));
+        run(JobParser.of(file("ghost")).parse(cluster));
         // Consul may reset the connection before Nomad has read why.
         Supplier<Boolean> isRefused = () -> RunningCluster.of(cluster).machines().of(client)
                 .log(Service.NOMAD, 200)
@@ -318,10 +319,10 @@ record NomadBugs(Cluster cluster, Story story) implements BugSteps {
     }
 
     private RunningJob start(JobFile file, int count) {
-        RunningJob job = run(file.parse(cluster));
+        RunningJob job = run(JobParser.of(file).parse(cluster));
         premise(
                 "it runs",
-                await("running tasks", WorkloadSteps.GET_HEALTHY),
+                await("running tasks", JobWaits.GET_HEALTHY),
                 () -> assertThat(job.running()).hasSize(count));
         return job;
     }
@@ -329,7 +330,7 @@ record NomadBugs(Cluster cluster, Story story) implements BugSteps {
     private void awaitDeployment(RunningJob job, long version) {
         premise(
                 "its deployment has succeeded",
-                await("a deployment", WorkloadSteps.GET_HEALTHY),
+                await("a deployment", JobWaits.GET_HEALTHY),
                 () -> assertThat(job.deployment()).hasValueSatisfying(deployment -> {
                     assertThat(deployment.jobVersion()).isEqualTo(version);
                     assertThat(deployment.status()).isEqualTo("successful");

@@ -42,7 +42,7 @@ public record ClusterChoice(
         choice.requireAtMostEgressWith("--cluster");
 
         if (parallel.orElse(1) > 1) {
-            throw PARALLEL.wrong("expected without --cluster, since it launches its clusters");
+            throw WrongSettingException.wrong(PARALLEL, "expected without --cluster, since it launches its clusters");
         }
         Topology topology = frontend.open(running.get()).topology();
         fitting.requireNoOptions(topology, "with --cluster");
@@ -69,7 +69,7 @@ public record ClusterChoice(
     public static Optional<Integer> parallel(Settings settings) {
         return settings.number(PARALLEL).map(number -> {
             if (number < 1 || number > Shares.MOST_CLUSTERS) {
-                throw PARALLEL.wrong("expected a number from 1 to " + Shares.MOST_CLUSTERS + ", found " + number);
+                throw WrongSettingException.wrong(PARALLEL, "expected a number from 1 to " + Shares.MOST_CLUSTERS + ", found " + number);
             }
             return number.intValue();
         });

@@ -1,10 +1,12 @@
 package io.nonet.pipeline.internal.cluster;
 
+import io.nonet.jobs.internal.settings.WrongSettingException;
+import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.parse.JobRefusal;
 import io.nonet.jobs.internal.fit.ClusterFit;
 import io.nonet.jobs.internal.fit.FittedCluster;
 import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.model.ObstacleList;
-import io.nonet.jobs.internal.model.Privileges;
 import io.nonet.jobs.internal.settings.Key;
 import io.nonet.jobs.internal.settings.Settings;
 import io.nonet.support.internal.FileErrors;
@@ -12,11 +14,10 @@ import io.nonet.observe.internal.OutputFile;
 import io.nonet.observe.internal.OutputFormat;
 import io.nonet.pipeline.internal.host.Host;
 import io.nonet.pipeline.internal.host.InputFile;
-import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.scenarios.workload.JobSource;
-import io.nonet.scenarios.workload.PlannedJob;
-import io.nonet.scenarios.workload.internal.GivenValues;
+import io.nonet.jobs.internal.prepare.PlannedJob;
+import io.nonet.jobs.internal.parse.GivenValues;
 import io.nonet.topology.Topology;
 import io.nonet.topology.file.TopologyFile;
 import io.nonet.trial.internal.run.OldVersions;
@@ -51,7 +52,7 @@ public record JobCluster(Host host, Settings settings, TopologyChoice choice) {
     private void refuse(List<Key> keys, String when) {
         for (Key key : keys) {
             if (settings.isOn(key)) {
-                throw key.wrong("has no effect " + when + ", since Nonet does not choose the clients then");
+                throw WrongSettingException.wrong(key, "has no effect " + when + ", since Nonet does not choose the clients then");
             }
         }
     }
@@ -72,7 +73,7 @@ public record JobCluster(Host host, Settings settings, TopologyChoice choice) {
             try {
                 savedTopology().requireWritable();
             } catch (IOException e) {
-                throw SAVE_TOPOLOGY.wrong(FileErrors.reason(e));
+                throw WrongSettingException.wrong(SAVE_TOPOLOGY, FileErrors.reason(e));
             }
         }
     }
@@ -92,10 +93,10 @@ public record JobCluster(Host host, Settings settings, TopologyChoice choice) {
         FittedCluster fitted = fitOrComplete(base, running);
         if (!fitted.unmet().isEmpty()) {
             Obstacle refusal = running.size() == 1
-                    ? JobSource.obstacle(running.get(0).refusal(fitted.obstacles()))
+                    ? JobRefusal.obstacle(running.get(0).refusal(fitted.obstacles()))
                     : Obstacle.listing(
                             "The jobs cannot run:", fitted.obstacles().all());
-            throw JobSource.refusal(refusal.changing(text -> Parser.withoutSecrets(jobs, text)));
+            throw new JobRefusal(refusal.changing(text -> Parser.withoutSecrets(jobs, text)));
         }
         return new FittedCluster(
                 fitted.topology(),
@@ -113,9 +114,9 @@ public record JobCluster(Host host, Settings settings, TopologyChoice choice) {
     public FittedCluster running(Topology topology, ParsedJobs parsed) {
         if (topology.like().isPresent() && !settings.isOn(ALLOW_PRIVILEGED)) {
             for (AdaptedJob job : parsed.ofAllVersions()) {
-                List<Obstacle> asked = Privileges.askedBy(job.model());
+                List<Obstacle> asked = JobModel.askedBy(job.model());
                 if (!asked.isEmpty()) {
-                    throw JobSource.refusal(JobSource.obstacle(job.refusal(new ObstacleList(asked)))
+                    throw new JobRefusal(JobRefusal.obstacle(job.refusal(new ObstacleList(asked)))
                             .changing(text -> GivenValues.hide(job.file(), text)));
                 }
             }

@@ -1,17 +1,19 @@
 package io.nonet.pipeline.internal.cluster;
 
+import io.nonet.jobs.internal.prepare.JobObstacles;
+import io.nonet.jobs.internal.parse.JobRefusal;
+import io.nonet.jobs.internal.prepare.JobAdapter;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.docker.internal.LoneMachine;
 import io.nonet.jobs.internal.fit.ClusterFit;
 import io.nonet.pipeline.internal.host.Host;
 import io.nonet.scenarios.trial.internal.DryRun;
-import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.scenarios.workload.JobParser;
-import io.nonet.scenarios.workload.JobSource;
-import io.nonet.scenarios.workload.internal.GivenValues;
-import io.nonet.scenarios.workload.internal.SharedVariables;
+import io.nonet.jobs.internal.parse.JobParser;
+import io.nonet.jobs.internal.parse.GivenValues;
+import io.nonet.jobs.internal.parse.SharedVariables;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;
 import io.nonet.trial.internal.run.ParsedJobs;
@@ -54,16 +56,16 @@ public final class Parser implements AutoCloseable {
     /** Reads files that know which of their variables are for others. */
     public List<AdaptedJob> readEach(List<JobFile> files, Topology base, boolean withBatchJobs) {
         List<AdaptedJob> jobs = files.stream().map(file -> read(file, base)).toList();
-        jobs.forEach(job -> job.requireArtifactsUsed(jobs));
+        jobs.forEach(job -> JobObstacles.requireArtifactsUsed(job, jobs));
         // One that lacks a variable is refused for that.
         List<AdaptedJob> complete = ParsedJobs.running(jobs, withBatchJobs).stream()
                 .filter(job -> job.unset().isEmpty())
                 .toList();
         Topology topology = ClusterFit.complete(base, complete).topology();
         try {
-            Parallel.forEach(VALIDATIONS_AT_ONCE, complete, job -> job.requireValid(lone.machine(), topology));
+            Parallel.forEach(VALIDATIONS_AT_ONCE, complete, job -> JobObstacles.requireValid(job, lone.machine(), topology));
         } catch (JobFileException e) {
-            throw JobSource.refusal(JobSource.obstacle(e).changing(text -> withoutSecrets(jobs, text)));
+            throw new JobRefusal(JobRefusal.obstacle(e).changing(text -> withoutSecrets(jobs, text)));
         }
         return jobs;
     }
@@ -71,9 +73,9 @@ public final class Parser implements AutoCloseable {
     /** The job of one file, whether it is valid or not. */
     public AdaptedJob read(JobFile file, Topology base) {
         try {
-            return AdaptedJob.of(file, base, one -> JobParser.of(one).parse(lone.machine(), base));
+            return JobAdapter.of(file, base, one -> JobParser.of(one).parse(lone.machine(), base));
         } catch (JobFileException e) {
-            throw JobSource.refusal(JobSource.obstacle(e).changing(text -> GivenValues.hide(file, text)));
+            throw new JobRefusal(JobRefusal.obstacle(e).changing(text -> GivenValues.hide(file, text)));
         }
     }
 

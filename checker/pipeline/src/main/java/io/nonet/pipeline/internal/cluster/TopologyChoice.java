@@ -28,7 +28,7 @@ import io.nonet.jobs.internal.settings.WrongSettingException;
 import io.nonet.pipeline.internal.host.Host;
 import io.nonet.pipeline.internal.host.InputFile;
 import io.nonet.scenarios.workload.JobFile;
-import io.nonet.scenarios.workload.JobSource;
+import io.nonet.jobs.internal.parse.JobSource;
 import io.nonet.topology.Agent;
 import io.nonet.topology.ConfigurationFile;
 import io.nonet.topology.Layout;
@@ -207,11 +207,11 @@ public final class TopologyChoice {
     /** Checks that a running cluster is offline, or allows hosts, if the command line asks for that. */
     public void requireEgress(Topology running) {
         if (offline && !running.offline()) {
-            throw OFFLINE.wrong("cluster " + running.name() + " is not offline; launch one with ./nonet up --offline");
+            throw WrongSettingException.wrong(OFFLINE, "cluster " + running.name() + " is not offline; launch one with ./nonet up --offline");
         }
         List<String> lacking = offline ? List.of() : AllowList.lacking(allowed(), running.allow());
         if (!lacking.isEmpty()) {
-            throw ALLOW.wrong("cluster " + running.name() + " does not allow that; launch one with ./nonet up --allow "
+            throw WrongSettingException.wrong(ALLOW, "cluster " + running.name() + " does not allow that; launch one with ./nonet up --allow "
                     + String.join(" --allow ", lacking));
         }
     }
@@ -220,7 +220,7 @@ public final class TopologyChoice {
         try {
             return Topology.builder().allow(settings.texts(ALLOW).toArray(String[]::new)).build().allow();
         } catch (TopologyException e) {
-            throw ALLOW.wrong("expected " + e.expected() + ", found " + e.found());
+            throw WrongSettingException.wrong(ALLOW, "expected " + e.expected() + ", found " + e.found());
         }
     }
 
@@ -287,7 +287,7 @@ public final class TopologyChoice {
 
     /** A job file that knows whether its version of Nomad was chosen. */
     public JobFile mark(JobFile job) {
-        return JobSource.withReading(job, JobSource.reading(job).withVersionChosen(chooses(Agent.NOMAD)));
+        return JobSource.of(job).withReading(JobSource.of(job).reading().withVersionChosen(chooses(Agent.NOMAD)));
     }
 
     /**
@@ -304,10 +304,10 @@ public final class TopologyChoice {
     private Topology withAnyKeys() {
         Topology inFile = inFile().or(() -> derived).orElseGet(Topology::nineNodes);
         if (settings.isOn(NO_CONSUL) && settings.has(CONSUL)) {
-            throw CONSUL.wrong("expected without --no-consul");
+            throw WrongSettingException.wrong(CONSUL, "expected without --no-consul");
         }
         if (settings.isOn(NO_NOMAD) && settings.has(NOMAD)) {
-            throw NOMAD.wrong("expected without --no-nomad");
+            throw WrongSettingException.wrong(NOMAD, "expected without --no-nomad");
         }
         Topology.Builder builder = inFile.toBuilder()
                 .consul(inFile.hasConsul() && !settings.isOn(NO_CONSUL))
@@ -428,7 +428,7 @@ public final class TopologyChoice {
                             .or(() -> derived)
                             .flatMap(each -> AgentProfiles.of(each))
                             .isEmpty()) {
-                throw LIKE_VAR.wrong("expected with --like");
+                throw WrongSettingException.wrong(LIKE_VAR, "expected with --like");
             }
             if (ownVault().isEmpty() || Stream.of(Agent.values()).anyMatch(this::hasOwnProgram)) {
                 own = binaries.map(folder -> buildOwnImage(Path.of(folder)));
@@ -452,7 +452,7 @@ public final class TopologyChoice {
         if (settings.has(CONFIG)) {
             Path config = settings.path(CONFIG).orElseThrow();
             if (settings.isOn(NO_CONFIG)) {
-                throw NO_CONFIG.wrong("expected without --config");
+                throw WrongSettingException.wrong(NO_CONFIG, "expected without --config");
             }
             return Optional.of(parse(host.folder().resolve(config), config.toString(), true));
         }
@@ -492,7 +492,7 @@ public final class TopologyChoice {
 
     private Versions buildOwnImage(Path folder) {
         if (!Files.isDirectory(folder)) {
-            throw BINARIES.wrong("expected a folder with consul, nomad or both, found " + folder);
+            throw WrongSettingException.wrong(BINARIES, "expected a folder with consul, nomad or both, found " + folder);
         }
         Optional<String> ofConsul = versionInOwnImage(Agent.CONSUL);
         Optional<String> ofNomad = versionInOwnImage(Agent.NOMAD);
@@ -506,8 +506,7 @@ public final class TopologyChoice {
                 ? file.map(found -> versions(agent, found.topology())).orElse(List.of())
                 : given(agent);
         if (versions.size() > 1 || versions.stream().anyMatch(version -> version.contains("="))) {
-            throw key(agent)
-                    .wrong("expected one version for all nodes, since --binaries is given, found "
+            throw WrongSettingException.wrong(key(agent), "expected one version for all nodes, since --binaries is given, found "
                             + String.join(", ", versions));
         }
         return versions.stream().findFirst();
@@ -599,7 +598,7 @@ public final class TopologyChoice {
                 try {
                     changed = changed.withVersion(agent, asked);
                 } catch (TopologyException e) {
-                    throw key(agent).wrong("expected " + e.expected() + ", found " + e.found());
+                    throw WrongSettingException.wrong(key(agent), "expected " + e.expected() + ", found " + e.found());
                 }
             }
         }

@@ -8,7 +8,7 @@ import io.nonet.observe.Verdict;
 import io.nonet.support.internal.FileErrors;
 import io.nonet.observe.internal.OutputFile;
 import io.nonet.observe.internal.RunFile;
-import io.nonet.observe.internal.RunFileException;
+import io.nonet.observe.files.internal.RunFileException;
 import io.nonet.observe.internal.RunFileReader;
 import io.nonet.observe.internal.SummaryFile;
 import io.nonet.pipeline.internal.host.Host;

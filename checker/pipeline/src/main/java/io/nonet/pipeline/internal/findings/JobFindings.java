@@ -1,9 +1,9 @@
 package io.nonet.pipeline.internal.findings;
 
+import io.nonet.junit.internal.FailureWords;
 import io.nonet.jobs.internal.fit.FittedCluster;
 import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.standin.PlaceholderTexts;
-import io.nonet.junit.Story;
 import io.nonet.observe.Diagnosis;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.pipeline.internal.read.Refusal;
@@ -14,7 +14,7 @@ import io.nonet.pipeline.internal.repository.Accepted;
 import io.nonet.pipeline.internal.repository.Reasons;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.scenarios.trial.internal.DryRun;
-import io.nonet.scenarios.workload.Substitutes;
+import io.nonet.jobs.internal.prepare.Substitutes;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.run.TrialOutcome;
 import io.nonet.trial.internal.run.TrialOutcome.End;
@@ -74,9 +74,9 @@ record JobFindings(
     /** Returns the report of a job which Nomad has not seen. If its settings or files cannot be read, the finding is at its entry. */
     JobReport refused(Refusal refusal) {
         if (refusal.type != FindingType.CANNOT_RUN) {
-            return refused(refusal.type, Story.reason(refusal));
+            return refused(refusal.type, FailureWords.reason(refusal));
         }
-        JobFinding finding = Draft.ofObstacle(refusal.type, firstStep, "", Obstacle.of(Story.reason(refusal)))
+        JobFinding finding = Draft.ofObstacle(refusal.type, firstStep, "", Obstacle.of(FailureWords.reason(refusal)))
                 .finish(places.onlyEntry(), accepted, Optional.empty());
         return withoutRun("cannot run", List.of(finding), false, List.of());
     }

@@ -1,10 +1,10 @@
 package io.nonet.pipeline.internal.findings;
 
+import io.nonet.junit.internal.FailureWords;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.render.Recipe;
-import io.nonet.junit.Story;
 import io.nonet.observe.internal.VisibleText;
 import io.nonet.pipeline.internal.host.Host;
 import io.nonet.pipeline.internal.read.JobList;
@@ -105,7 +105,7 @@ public final class JobResults {
         if (repository.isEmpty()) {
             dryRuns.put(
                     entry.name(),
-                    List.of(DryRun.refused(entry.files().get(0).toString(), Obstacle.of(Story.reason(refusal)))));
+                    List.of(DryRun.refused(entry.files().get(0).toString(), Obstacle.of(FailureWords.reason(refusal)))));
         }
         add(entry, () -> findings(entry, List.of()).refused(refusal));
     }

@@ -1,9 +1,9 @@
 package io.nonet.pipeline.internal.fix;
 
+import io.nonet.junit.internal.FailureWords;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.jobs.internal.edit.NotEditableException;
-import io.nonet.junit.Story;
 import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
@@ -32,7 +32,7 @@ public final class FixedFiles {
             try {
                 originals.put(i, OriginalFile.of(files.get(i)));
             } catch (NotEditableException e) {
-                refusals.put(i, Story.reason(e));
+                refusals.put(i, FailureWords.reason(e));
             }
         }
         if (areWritten) {
@@ -77,7 +77,7 @@ public final class FixedFiles {
             });
             return Optional.empty();
         } catch (JobFileException | WrongFileException e) {
-            return Optional.of(Story.reason(e) + done);
+            return Optional.of(FailureWords.reason(e) + done);
         }
     }
 

@@ -8,7 +8,7 @@ import io.nonet.cluster.NoAgreedLeaderException;
 import io.nonet.cluster.NotReadyException;
 import io.nonet.jobs.internal.settings.WrongSettingException;
 import io.nonet.observe.Judged;
-import io.nonet.observe.internal.RunFileException;
+import io.nonet.observe.files.internal.RunFileException;
 import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.topology.TopologyException;

@@ -1,5 +1,6 @@
 package io.nonet.pipeline.internal.init;
 
+import io.nonet.junit.internal.FailureWords;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.internal.Parallel;
@@ -8,7 +9,6 @@ import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.render.TemplateLanguage;
 import io.nonet.jobs.internal.settings.Key;
 import io.nonet.jobs.internal.settings.Settings;
-import io.nonet.junit.Story;
 import io.nonet.observe.internal.VisibleText;
 import io.nonet.pipeline.internal.cluster.JobCluster;
 import io.nonet.pipeline.internal.cluster.Parser;
@@ -162,7 +162,7 @@ public final class Survey {
                     name(path),
                     Optional.empty(),
                     FindingType.CANNOT_RUN,
-                    List.of(Obstacle.of(Story.reason(e))),
+                    List.of(Obstacle.of(FailureWords.reason(e))),
                     List.of(),
                     List.of());
         }
@@ -210,7 +210,7 @@ public final class Survey {
                     name,
                     Optional.of(rendering),
                     FindingType.RENDER_FAILED,
-                    List.of(Obstacle.of(Story.reason(e))),
+                    List.of(Obstacle.of(FailureWords.reason(e))),
                     List.of(),
                     List.of());
         }

@@ -11,7 +11,7 @@ import io.nonet.pipeline.internal.findings.JobResults;
 import io.nonet.pipeline.internal.host.Frontend;
 import io.nonet.pipeline.internal.host.Host;
 import io.nonet.pipeline.internal.host.InterruptHandler;
-import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.run.Shares;

@@ -3,7 +3,7 @@ package io.nonet.pipeline.internal.launch;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.junit.ReusableCluster;
-import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.scenarios.workload.JobNeeds;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;

@@ -9,7 +9,7 @@ import io.nonet.pipeline.internal.cluster.ClusterChoice;
 import io.nonet.pipeline.internal.host.Host;
 import io.nonet.pipeline.internal.host.StepPrinter;
 import io.nonet.scenarios.trial.Disturbance;
-import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.run.Shares;
 import io.nonet.trial.internal.run.SmallestTopology;

@@ -1,5 +1,7 @@
 package io.nonet.pipeline.internal.launch;
 
+import io.nonet.junit.internal.FailureWords;
+import io.nonet.jobs.internal.parse.JobRefusal;
 import io.nonet.chaos.internal.workload.RepeatedWork;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.ShutdownHook;
@@ -7,7 +9,6 @@ import io.nonet.image.internal.ImageRecipe;
 import io.nonet.jobs.internal.image.TaskImages;
 import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.junit.ClusterRun;
-import io.nonet.junit.Story;
 import io.nonet.observe.Diagnosis;
 import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Observation.Diagnosed;
@@ -16,7 +17,7 @@ import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Observation.StockDifference;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.Verdict;
-import io.nonet.observe.internal.RunFileException;
+import io.nonet.observe.files.internal.RunFileException;
 import io.nonet.pipeline.internal.cluster.ClusterChoice;
 import io.nonet.pipeline.internal.cluster.Parser;
 import io.nonet.pipeline.internal.findings.CommandReport;
@@ -28,9 +29,8 @@ import io.nonet.pipeline.internal.host.TrialDisplay;
 import io.nonet.scenarios.trial.Balancer;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.TrialResult;
-import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.scenarios.workload.JobSource;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.Phrases;
@@ -226,7 +226,7 @@ public final class TrialRunner {
                                 : cluster.verdict().orElse(ofAll));
             } catch (RuntimeException e) {
                 if (!ShutdownHook.isProcessEnding()) {
-                    host.say("nonet: the cluster was not cleaned up: " + Story.reason(e));
+                    host.say("nonet: the cluster was not cleaned up: " + FailureWords.reason(e));
                 }
             }
         });
@@ -277,7 +277,7 @@ public final class TrialRunner {
             if (ErrorKind.of(e) == ErrorKind.BUG) {
                 throw e;
             }
-            TrialOutcome found = soFar(ErrorKind.of(e), Story.reason(e));
+            TrialOutcome found = soFar(ErrorKind.of(e), FailureWords.reason(e));
             keep(found.diagnosis());
             return found;
         } finally {
@@ -315,7 +315,7 @@ public final class TrialRunner {
             try {
                 first.record(new Diagnosed(diagnosis));
             } catch (RunFileException e) {
-                host.say("nonet: the report lacks the problems: " + Story.reason(e));
+                host.say("nonet: the report lacks the problems: " + FailureWords.reason(e));
             }
         }
     }
@@ -323,11 +323,11 @@ public final class TrialRunner {
     /** The outcome of a trial that has ended with an exception, and has no results. */
     public static TrialOutcome failed(TrialRequest request, RuntimeException failure) {
         if (failure instanceof JobFileException refusal) {
-            return TrialOutcome.refused(request, JobSource.obstacle(refusal).changing(request::withoutSecrets));
+            return TrialOutcome.refused(request, JobRefusal.obstacle(refusal).changing(request::withoutSecrets));
         }
         ErrorKind kind = ErrorKind.of(failure);
         String reason =
-                request.withoutSecrets(kind == ErrorKind.BUG ? "Internal error: " + failure : Story.reason(failure));
+                request.withoutSecrets(kind == ErrorKind.BUG ? "Internal error: " + failure : FailureWords.reason(failure));
         return kind == ErrorKind.WRONG_INPUT
                 ? TrialOutcome.refused(request, Obstacle.of(reason))
                 : TrialOutcome.without(request, end(kind), ending(kind, reason));

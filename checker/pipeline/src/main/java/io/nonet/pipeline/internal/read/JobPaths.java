@@ -1,11 +1,11 @@
 package io.nonet.pipeline.internal.read;
 
-import io.nonet.junit.Story;
+import io.nonet.junit.internal.FailureWords;
 import io.nonet.pipeline.internal.host.Frontend;
 import io.nonet.pipeline.internal.repository.JobSearch;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.scenarios.workload.JobSource;
+import io.nonet.jobs.internal.parse.JobSource;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -74,9 +74,9 @@ public final class JobPaths {
     public static JobFile read(Path file, String name) {
         try {
             JobFile read = JobFile.read(file);
-            return JobSource.withFiles(read, name, read.hcl(), read.path(), List.of());
+            return JobSource.of(read).withFiles(name, read.hcl(), read.path(), List.of());
         } catch (JobFileException e) {
-            throw new JobFileException(Story.reason(e).replace(file.toString(), name));
+            throw new JobFileException(FailureWords.reason(e).replace(file.toString(), name));
         }
     }
 

@@ -1,9 +1,10 @@
 package io.nonet.pipeline.internal.read;
 
+import io.nonet.jobs.internal.settings.WrongSettingException;
+import io.nonet.junit.internal.FailureWords;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.jobs.internal.settings.Settings;
-import io.nonet.junit.Story;
 import io.nonet.pipeline.internal.cluster.ClusterChoice;
 import io.nonet.pipeline.internal.cluster.JobCluster;
 import io.nonet.pipeline.internal.cluster.TopologyChoice;
@@ -14,8 +15,8 @@ import io.nonet.pipeline.internal.request.RequestReader;
 import io.nonet.pipeline.internal.request.TrialKeys;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.scenarios.workload.JobSettings;
-import io.nonet.scenarios.workload.internal.SharedVariables;
+import io.nonet.jobs.internal.fit.JobSettings;
+import io.nonet.jobs.internal.parse.SharedVariables;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.git.OldFiles;
@@ -86,7 +87,7 @@ public final class LooseFiles implements JobList {
         this.named = List.copyOf(named);
         this.isDryRun = isDryRun;
         if (isDryRun && settings.has(JobCluster.SAVE_TOPOLOGY) && paths.size() > 1) {
-            throw JobCluster.SAVE_TOPOLOGY.wrong("expected one job file with --dry-run, found " + paths.size());
+            throw WrongSettingException.wrong(JobCluster.SAVE_TOPOLOGY, "expected one job file with --dry-run, found " + paths.size());
         }
         new JobCluster(host, settings, topology).requireSavable();
         this.jobs = isDryRun
@@ -120,7 +121,7 @@ public final class LooseFiles implements JobList {
             if (!isDryRun || !Files.isRegularFile(path)) {
                 throw e;
             }
-            unreadable.put(path, Story.reason(e));
+            unreadable.put(path, FailureWords.reason(e));
             return;
         }
         files.put(path, JobSettings.apply(settings, file));

@@ -1,14 +1,13 @@
 package io.nonet.pipeline.internal.read;
 
-import io.nonet.jobs.internal.outline.OwnBuilds;
 import io.nonet.jobs.internal.settings.Settings;
 import io.nonet.pipeline.internal.host.Frontend;
 import io.nonet.pipeline.internal.host.Host;
 import io.nonet.pipeline.internal.request.TrialKeys;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.scenarios.workload.JobSettings;
-import io.nonet.scenarios.workload.JobSource;
+import io.nonet.jobs.internal.fit.JobSettings;
+import io.nonet.jobs.internal.parse.JobSource;
 import io.nonet.trial.internal.git.OldFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +35,7 @@ record OldVersion(Host host, Frontend frontend, OldFiles git) {
         return JobPaths.expand(host.folder(), List.of(path)).stream()
                 .map(file -> JobSettings.apply(settings, JobPaths.read(host.folder(), file, frontend)))
                 // What the user has built is the new version.
-                .map(file -> JobSource.withReading(file, JobSource.reading(file).with(OwnBuilds.NONE)))
+                .<JobFile>map(file -> JobSource.of(file).withoutBuilds())
                 .toList();
     }
 }

@@ -1,6 +1,6 @@
 package io.nonet.pipeline.internal.read;
 
-import io.nonet.junit.Story;
+import io.nonet.junit.internal.FailureWords;
 import io.nonet.trial.internal.finding.FindingType;
 
 /** Signals that one job was rejected before Nomad has parsed it. The other jobs go on. */
@@ -15,7 +15,7 @@ public final class Refusal extends RuntimeException {
     }
 
     Refusal(FindingType type, RuntimeException cause) {
-        super(Story.reason(cause), cause);
+        super(FailureWords.reason(cause), cause);
         this.type = type;
     }
 }

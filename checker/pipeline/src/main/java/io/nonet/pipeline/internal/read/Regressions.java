@@ -16,13 +16,13 @@ import io.nonet.pipeline.internal.repository.ChangedJobs;
 import io.nonet.pipeline.internal.repository.Changes;
 import io.nonet.pipeline.internal.repository.JobEntry;
 import io.nonet.pipeline.internal.repository.Render;
-import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.scenarios.workload.JobSettings;
-import io.nonet.scenarios.workload.JobSource;
-import io.nonet.scenarios.workload.internal.GivenValues;
-import io.nonet.scenarios.workload.internal.SharedVariables;
+import io.nonet.jobs.internal.fit.JobSettings;
+import io.nonet.jobs.internal.parse.JobSource;
+import io.nonet.jobs.internal.parse.GivenValues;
+import io.nonet.jobs.internal.parse.SharedVariables;
 import io.nonet.trial.internal.git.OldFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -149,7 +149,7 @@ public final class Regressions {
     private List<String> lostFiles(Path path, String oldText, AdaptedJob job) {
         List<String> added = new ArrayList<>(ReadFiles.of(InputFile.textOrNothing(path)));
         added.removeAll(ReadFiles.of(oldText));
-        FileScope scope = JobSource.reading(job.file()).scopeOf(path);
+        FileScope scope = JobSource.of(job.file()).reading().scopeOf(path);
         FileScope formerScope =
                 FileScope.of(changes.former(path), repository.host().folder());
         List<String> found = new ArrayList<>();
@@ -193,8 +193,7 @@ public final class Regressions {
                             .orElseGet(() -> JobFile.read(one)))
                     .map(one -> JobSettings.apply(
                             settings,
-                            JobSource.withReading(
-                                    one, reading.in(scope.in(tree)).asOldVersion())))
+                            JobSource.of(one).withReading(reading.in(scope.in(tree)).asOldVersion())))
                     .toList();
             return Optional.of(
                     new Version(parser.apply(SharedVariables.declare(files).get(0))));

@@ -1,12 +1,12 @@
 package io.nonet.pipeline.internal.read;
 
+import io.nonet.junit.internal.FailureWords;
 import io.nonet.jobs.internal.outline.FileScope;
 import io.nonet.jobs.internal.outline.Reading;
 import io.nonet.jobs.internal.settings.Setting;
 import io.nonet.jobs.internal.settings.Settings;
 import io.nonet.jobs.internal.settings.WrongSettingException;
 import io.nonet.jobs.internal.values.Hidden;
-import io.nonet.junit.Story;
 import io.nonet.observe.Redaction;
 import io.nonet.observe.internal.VisibleText;
 import io.nonet.pipeline.internal.cluster.ClusterChoice;
@@ -25,9 +25,9 @@ import io.nonet.pipeline.internal.request.RequestReader;
 import io.nonet.pipeline.internal.request.TrialKeys;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.scenarios.workload.JobSettings;
-import io.nonet.scenarios.workload.JobSource;
-import io.nonet.scenarios.workload.internal.GivenValues;
+import io.nonet.jobs.internal.fit.JobSettings;
+import io.nonet.jobs.internal.parse.JobSource;
+import io.nonet.jobs.internal.parse.GivenValues;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.git.Git;
@@ -111,7 +111,7 @@ public record Repository(
                         .map(Setting::line)
                         .orElse(job.line());
                 throw file.wrong(
-                        line, "job " + job.name() + ": " + Story.reason(e).replaceFirst("^--", ""));
+                        line, "job " + job.name() + ": " + FailureWords.reason(e).replaceFirst("^--", ""));
             }
         }
     }
@@ -130,7 +130,7 @@ public record Repository(
             throw switch (ErrorKind.of(e)) {
                 case WRONG_INPUT ->
                     new Refusal(
-                            FindingType.CANNOT_RUN, Redaction.of(secrets.get()).apply(Story.reason(e)));
+                            FindingType.CANNOT_RUN, Redaction.of(secrets.get()).apply(FailureWords.reason(e)));
                 case UNSUPPORTED -> new Refusal(FindingType.UNSUPPORTED, e);
                 default -> e;
             };
@@ -172,10 +172,7 @@ public record Repository(
         List<JobFile> files = entry.files().stream()
                 .map(path -> JobSettings.apply(
                         settings,
-                        JobSource.withReading(
-                                (entry.render().isPresent()
-                                        ? render(entry, path, settings)
-                                        : JobPaths.read(path, shown(path))),
+                        JobSource.of(entry.render().isPresent() ? render(entry, path, settings) : JobPaths.read(path, shown(path))).withReading(
                                 readingOf(path))))
                 .map(choice::mark)
                 .toList();
@@ -194,7 +191,7 @@ public record Repository(
                     .oldFiles(new OldVersion(host, frontend, git).read(settings, files));
         } catch (JobFileException | WrongFileException | WrongSettingException e) {
             // A dry run does not show that.
-            throw new Refusal(FindingType.NOT_STARTED, Story.reason(e));
+            throw new Refusal(FindingType.NOT_STARTED, FailureWords.reason(e));
         }
     }
 
@@ -266,7 +263,7 @@ public record Repository(
             return Render.run(command, host.folder(), shown(template));
         } catch (Render.FailedException e) {
             // The command has the environment, and so the secrets of all jobs.
-            String reason = GivenValues.hide(JobSettings.apply(settings, new JobFile("", "")), Story.reason(e));
+            String reason = GivenValues.hide(JobSettings.apply(settings, new JobFile("", "")), FailureWords.reason(e));
             throw new Refusal(
                     FindingType.RENDER_FAILED, Redaction.of(secrets.get()).apply(reason));
         }

@@ -9,7 +9,7 @@ import io.nonet.pipeline.internal.terraform.ModuleExcerpt;
 import io.nonet.pipeline.internal.terraform.TerraformCode;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.scenarios.workload.JobSource;
+import io.nonet.jobs.internal.parse.JobSource;
 import io.nonet.trial.internal.git.TemporaryFolder;
 import io.nonet.trial.internal.round.Phrases;
 import java.io.File;
@@ -88,7 +88,7 @@ public final class Render {
                 if (printed.hcl().strip().endsWith(UNKNOWN)) {
                     throw failed(template, "has printed no job, since Terraform could not compute a value", errors);
                 }
-                return JobSource.withText(printed, unwrapped(printed.hcl()));
+                return JobSource.of(printed).withText(unwrapped(printed.hcl()));
             } catch (JobFileException e) {
                 throw failed(template, "has printed no job: " + e.getMessage(), errors);
             }

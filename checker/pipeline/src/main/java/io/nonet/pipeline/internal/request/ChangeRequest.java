@@ -1,5 +1,6 @@
 package io.nonet.pipeline.internal.request;
 
+import io.nonet.jobs.internal.settings.WrongSettingException;
 import io.nonet.jobs.internal.settings.Key;
 import io.nonet.jobs.internal.settings.Settings;
 import io.nonet.pipeline.internal.cluster.TopologyChoice;
@@ -57,10 +58,10 @@ public record ChangeRequest(Path folder, Settings settings) {
                 .filter(one -> !one.matches(VERSIONS))
                 .toList();
         if (folders.size() > 1) {
-            throw TO.wrong("expected one folder, or versions such as nomad=1.6.3, found " + String.join(", ", folders));
+            throw WrongSettingException.wrong(TO, "expected one folder, or versions such as nomad=1.6.3, found " + String.join(", ", folders));
         }
         if (!folders.isEmpty() && today.like().isEmpty()) {
-            throw TO.wrong(
+            throw WrongSettingException.wrong(TO, 
                     "expected with --like, which names the files of today. For an upgrade, write nomad=VERSION or consul=VERSION");
         }
         Topology next;
@@ -87,12 +88,12 @@ public record ChangeRequest(Path folder, Settings settings) {
             String[] parts = asked.split("=", 2);
             Agent agent = Agent.valueOf(parts[0].toUpperCase(Locale.ROOT));
             if (!today.agents().contains(agent) || parts[1].contains("=")) {
-                throw TO.wrong("expected one version of an agent that the cluster has, found " + asked);
+                throw WrongSettingException.wrong(TO, "expected one version of an agent that the cluster has, found " + asked);
             }
             try {
                 next = next.withVersion(agent, parts[1]);
             } catch (TopologyException e) {
-                throw TO.wrong("expected " + e.expected() + ", found " + e.found());
+                throw WrongSettingException.wrong(TO, "expected " + e.expected() + ", found " + e.found());
             }
         }
         return new PlannedChange(new AgentChange(today, next), snapshot());

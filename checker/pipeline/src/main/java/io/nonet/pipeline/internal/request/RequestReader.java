@@ -1,5 +1,6 @@
 package io.nonet.pipeline.internal.request;
 
+import io.nonet.junit.internal.FailureWords;
 import static io.nonet.pipeline.internal.request.TrialKeys.AGAINST;
 import static io.nonet.pipeline.internal.request.TrialKeys.CACHE;
 import static io.nonet.pipeline.internal.request.TrialKeys.CHECK;
@@ -20,7 +21,6 @@ import static io.nonet.pipeline.internal.request.TrialKeys.THROUGH;
 import io.nonet.jobs.internal.settings.Key;
 import io.nonet.jobs.internal.settings.Settings;
 import io.nonet.jobs.internal.settings.WrongSettingException;
-import io.nonet.junit.Story;
 import io.nonet.pipeline.internal.cluster.ClusterChoice;
 import io.nonet.pipeline.internal.host.Frontend;
 import io.nonet.pipeline.internal.host.Host;
@@ -94,7 +94,7 @@ public record RequestReader(Host host, Frontend frontend) {
     public static Selection selection(Settings settings) {
         Selection selection = against(settings);
         if (selection.all().isEmpty() && settings.has(FROM)) {
-            throw FROM.wrong(
+            throw WrongSettingException.wrong(FROM, 
                     "expected without --against none, which deploys nothing over it. For the release alone, use --against release");
         }
         for (Disturbance one : Selection.OF_RELEASE) {
@@ -111,11 +111,11 @@ public record RequestReader(Host host, Frontend frontend) {
         try {
             selection = Selection.parse(settings.text(AGAINST).orElse(""));
         } catch (JobFileException e) {
-            throw new WrongSettingException(AGAINST, Story.reason(e));
+            throw new WrongSettingException(AGAINST, FailureWords.reason(e));
         }
         for (Key key : List.of(CHECK, REQUEST, RECORDS, THROUGH)) {
             if (selection.all().isEmpty() && settings.has(key)) {
-                throw key.wrong("expected with a disturbance, since --against none only starts the jobs");
+                throw WrongSettingException.wrong(key, "expected with a disturbance, since --against none only starts the jobs");
             }
         }
         return selection;
@@ -123,7 +123,7 @@ public record RequestReader(Host host, Frontend frontend) {
 
     private JobCheck check(String command) {
         if (command.isBlank()) {
-            throw CHECK.wrong("expected a command, found none");
+            throw WrongSettingException.wrong(CHECK, "expected a command, found none");
         }
         return frontend.check(command, host.folder());
     }
@@ -134,7 +134,7 @@ public record RequestReader(Host host, Frontend frontend) {
             return request;
         }
         if (request.body().indexOf(0) >= 0) {
-            throw REQUEST.wrong("expected the name of a file after @, found a null character");
+            throw WrongSettingException.wrong(REQUEST, "expected the name of a file after @, found a null character");
         }
         String body = InputFile.text(host.folder().resolve(request.body().substring(1)));
         return new ServiceRequest(request.service(), request.method(), request.path(), body);
@@ -145,7 +145,7 @@ public record RequestReader(Host host, Frontend frontend) {
         try {
             setter.run();
         } catch (JobFileException e) {
-            throw new WrongSettingException(key, Story.reason(e));
+            throw new WrongSettingException(key, FailureWords.reason(e));
         }
     }
 }

@@ -23,7 +23,7 @@ import io.nonet.pipeline.testing.TestingRepository;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.scenarios.trial.internal.DryRun;
-import io.nonet.scenarios.workload.Substitutes;
+import io.nonet.jobs.internal.prepare.Substitutes;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.run.Ending;
@@ -174,8 +174,8 @@ class JobFindingsTest {
 
     @Test
     void eachReasonOfAListHasItsOwnLineAndEntryWhateverItsWords() {
-        Obstacle known = new Origin("", "web.nomad", 8).obstacle("see line 3");
-        Obstacle added = new Origin("", "web.nomad", 11).obstacle("it quotes\n  - a list");
+        Obstacle known = Obstacle.at(new Origin("", "web.nomad", 8), "see line 3");
+        Obstacle added = Obstacle.at(new Origin("", "web.nomad", 11), "it quotes\n  - a list");
 
         JobReport report = refused(
                 "{finding: cannot-run, reason: So., text: see line 3}",

@@ -15,7 +15,7 @@ import io.nonet.pipeline.internal.repository.Render;
 import io.nonet.pipeline.internal.request.TrialKeys;
 import io.nonet.scenarios.trial.internal.DryRun;
 import io.nonet.scenarios.workload.JobFile;
-import io.nonet.scenarios.workload.Substitutes;
+import io.nonet.jobs.internal.prepare.Substitutes;
 import io.nonet.trial.internal.git.Git;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,5 +1,8 @@
 package io.nonet.scenarios.trial.internal;
 
+import io.nonet.jobs.internal.prepare.JobObstacles;
+import io.nonet.jobs.internal.parse.JobRefusal;
+import io.nonet.jobs.internal.prepare.JobAdapter;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.jobs.internal.fit.FittedCluster;
 import io.nonet.jobs.internal.mistakes.FileMistakes;
@@ -10,13 +13,12 @@ import io.nonet.jobs.internal.placement.Placement;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.internal.NoteType;
-import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.scenarios.workload.JobParser;
-import io.nonet.scenarios.workload.JobSource;
-import io.nonet.scenarios.workload.Substitutes;
-import io.nonet.scenarios.workload.internal.GivenValues;
+import io.nonet.jobs.internal.parse.JobParser;
+import io.nonet.jobs.internal.prepare.Substitutes;
+import io.nonet.jobs.internal.parse.GivenValues;
 import io.nonet.topology.Topology;
 import io.nonet.topology.internal.LeftOutSettings;
 import io.nonet.trial.internal.advice.DryRunNotes;
@@ -72,16 +74,16 @@ public record DryRun(
             BiFunction<AdaptedJob, Topology, List<Finding>> suspect) {
         AdaptedJob job;
         try {
-            job = AdaptedJob.of(file, topology, one -> JobParser.of(one).parse(machine, topology));
+            job = JobAdapter.of(file, topology, one -> JobParser.of(one).parse(machine, topology));
         } catch (JobFileException e) {
-            return refused(file.name(), JobSource.obstacle(e).changing(text -> GivenValues.hide(file, text)));
+            return refused(file.name(), JobRefusal.obstacle(e).changing(text -> GivenValues.hide(file, text)));
         }
         JobModel model = job.model();
         FittedCluster cluster = fit.apply(List.of(job));
         List<Obstacle> missing = new ArrayList<>(cluster.obstacles().all());
         job.missingData().forEach(lack -> missing.add(Obstacle.of(lack)));
         missing.addAll(FileMistakes.of(job.spec(), model, cluster.topology()));
-        job.invalidity(machine, cluster.topology()).ifPresent(errors -> missing.add(Obstacle.ofInvalidJob(errors)));
+        JobObstacles.invalidity(job, machine, cluster.topology()).ifPresent(errors -> missing.add(Obstacle.ofInvalidJob(errors)));
         if (model.groups().stream().allMatch(group -> group.count() == 0)) {
             missing.add(Obstacle.of("Nomad would start no allocation; set a count above 0"));
         }
@@ -99,7 +101,7 @@ public record DryRun(
                 .map(NoteType.SETTING_LEFT_OUT::note)
                 .toList();
         Substitutes substitutes =
-                job.substitutesOn(cluster.topology()).and(new Substitutes(false, List.of(), List.of(), ofAgents));
+                JobObstacles.substitutesOn(job, cluster.topology()).and(new Substitutes(false, List.of(), List.of(), ofAgents));
         return new DryRun(
                 file.name(),
                 Optional.of(GivenValues.hide(file, job.spec().id())),

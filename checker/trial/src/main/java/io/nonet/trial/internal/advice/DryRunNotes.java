@@ -3,8 +3,8 @@ package io.nonet.trial.internal.advice;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.ServiceBlock;
-import io.nonet.scenarios.workload.AdaptedJob;
-import io.nonet.scenarios.workload.Substitutes;
+import io.nonet.jobs.internal.prepare.AdaptedJob;
+import io.nonet.jobs.internal.prepare.Substitutes;
 import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Phrases;
 import java.util.ArrayList;
@@ -43,7 +43,7 @@ public final class DryRunNotes {
                 .toList();
         String ofAgents = "consul|nomad(-client)?" + (jobs.stream().anyMatch(AdaptedJob::usesVault) ? "|vault" : "");
         return group.lookups().stream()
-                .filter(lookup -> provided.stream().noneMatch(lookup::finds)
+                .filter(lookup -> provided.stream().noneMatch(service -> service.isFoundBy(lookup))
                         && !lookup.service().matches(ofAgents))
                 .map(lookup -> LOOKUP + lookup.service() + " in " + lookup.provider()
                         + "; try it together with the job that provides that")

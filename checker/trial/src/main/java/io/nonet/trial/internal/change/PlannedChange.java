@@ -6,7 +6,7 @@ import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.VersionCheck;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.refusals.Refusals;
-import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.topology.NodeSpec;
 import io.nonet.trial.internal.rollout.AgentChange;

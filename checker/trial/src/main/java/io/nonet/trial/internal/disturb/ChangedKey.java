@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.disturb;
 
+import io.nonet.jobs.internal.template.TemplateValues;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.client.consul.KeyValue;
@@ -82,7 +83,7 @@ final class ChangedKey implements DisturbanceAction {
                     values.write(
                             "the key " + key,
                             optionalUsers(values, data -> data.allKeys().contains(key)),
-                            () -> keys.put(key, optional.keys.getOrDefault(key, TemplateData.PLACEHOLDER)),
+                            () -> keys.put(key, optional.keys.getOrDefault(key, TemplateValues.PLACEHOLDER)),
                             () -> keys.delete(key));
                     return;
                 }

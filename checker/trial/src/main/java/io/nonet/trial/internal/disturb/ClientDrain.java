@@ -11,7 +11,7 @@ import io.nonet.observe.Observation.NodeState;
 import io.nonet.observe.Observation.State;
 import io.nonet.observe.internal.Repair;
 import io.nonet.scenarios.workload.Polling;
-import io.nonet.scenarios.workload.internal.JobTimes;
+import io.nonet.jobs.internal.running.JobTimes;
 import io.nonet.topology.NodeSpec;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.jobs.Waits;

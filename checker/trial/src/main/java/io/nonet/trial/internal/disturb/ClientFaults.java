@@ -4,7 +4,7 @@ import io.nonet.chaos.Fault;
 import io.nonet.chaos.ProcessFault;
 import io.nonet.chaos.link.Partition;
 import io.nonet.scenarios.workload.Polling;
-import io.nonet.scenarios.workload.internal.Heartbeats;
+import io.nonet.jobs.internal.steps.Heartbeats;
 import io.nonet.topology.NodeSpec;
 import io.nonet.trial.internal.jobs.InconclusiveException;
 import io.nonet.trial.internal.jobs.TrialJob;

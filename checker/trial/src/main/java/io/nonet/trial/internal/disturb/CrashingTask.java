@@ -6,7 +6,7 @@ import io.nonet.jobs.internal.model.EventType;
 import io.nonet.jobs.internal.model.RestartBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.scenarios.workload.Polling;
-import io.nonet.scenarios.workload.internal.Task;
+import io.nonet.jobs.internal.steps.Task;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.jobs.Waits;

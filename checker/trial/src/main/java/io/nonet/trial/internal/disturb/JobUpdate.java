@@ -6,7 +6,7 @@ import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.health.JobVersion;
 import io.nonet.scenarios.workload.AllocationHealth;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.scenarios.workload.internal.JobTimes;
+import io.nonet.jobs.internal.running.JobTimes;
 import io.nonet.trial.internal.jobs.StartBlockerWatch;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.jobs.Waits;

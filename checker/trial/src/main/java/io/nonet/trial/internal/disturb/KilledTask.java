@@ -3,7 +3,7 @@ package io.nonet.trial.internal.disturb;
 import io.nonet.client.nomad.TaskState;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.scenarios.workload.internal.Task;
+import io.nonet.jobs.internal.steps.Task;
 import io.nonet.trial.internal.jobs.Waits;
 import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Group;

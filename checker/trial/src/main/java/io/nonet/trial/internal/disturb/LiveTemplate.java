@@ -9,7 +9,7 @@ import io.nonet.jobs.internal.template.SecretRead;
 import io.nonet.jobs.internal.vault.Engines;
 import io.nonet.jobs.internal.vault.Engines.Secret;
 import io.nonet.scenarios.workload.Polling;
-import io.nonet.scenarios.workload.internal.Task;
+import io.nonet.jobs.internal.steps.Task;
 import io.nonet.topology.Agent;
 import io.nonet.topology.versions.internal.VersionFacts;
 import io.nonet.trial.internal.jobs.TrialJob;

@@ -2,7 +2,7 @@ package io.nonet.trial.internal.disturb;
 
 import io.nonet.chaos.Fault;
 import io.nonet.chaos.MachineFault;
-import io.nonet.scenarios.workload.internal.Task;
+import io.nonet.jobs.internal.steps.Task;
 import io.nonet.topology.NodeSpec;
 import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Impact;

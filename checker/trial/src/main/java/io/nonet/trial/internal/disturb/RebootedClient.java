@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.disturb;
 
-import io.nonet.scenarios.workload.internal.Task;
+import io.nonet.jobs.internal.steps.Task;
 import io.nonet.topology.NodeSpec;
 import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Group;

@@ -6,7 +6,7 @@ import io.nonet.cluster.NotReadyException;
 import io.nonet.cluster.Snapshots;
 import io.nonet.junit.Story;
 import io.nonet.operator.Operator;
-import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.trial.internal.rollout.AgentDifference;

@@ -1,10 +1,12 @@
 package io.nonet.trial.internal.disturb;
 
+import io.nonet.junit.internal.FailureWords;
+import io.nonet.jobs.internal.parse.JobParser;
+import io.nonet.jobs.internal.prepare.JobAdapter;
 import io.nonet.client.ApiException;
 import io.nonet.cluster.Cluster;
 import io.nonet.jobs.internal.model.Origin;
-import io.nonet.junit.Story;
-import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.topology.Driver;
@@ -104,7 +106,7 @@ record SchedulingProbe(Cluster cluster, Topology next, List<AdaptedJob> all) {
                         pool,
                         client.name(),
                         driver.label()));
-        return run(List.of(AdaptedJob.of(file, one -> one.parse(cluster))))
+        return run(List.of(JobAdapter.of(file, one -> JobParser.of(one).parse(cluster))))
                 .map(words -> "A new task does not run on " + client.name() + ". " + words);
     }
 
@@ -116,7 +118,7 @@ record SchedulingProbe(Cluster cluster, Topology next, List<AdaptedJob> all) {
         try {
             jobs = TrialJobs.plan(cluster, batch);
         } catch (JobFileException e) {
-            return Optional.of(Story.reason(e));
+            return Optional.of(FailureWords.reason(e));
         }
         Optional<String> problem = jobs.start(List.of(), new TrialJobs.StartObserver() {})
                 .map(failed -> "Job " + failed.job().id() + " does not get its work done: " + failed.reason());

@@ -2,7 +2,7 @@ package io.nonet.trial.internal.disturb;
 
 import io.nonet.cluster.Cluster;
 import io.nonet.scenarios.trial.JobCheck;
-import io.nonet.scenarios.workload.internal.Heartbeats;
+import io.nonet.jobs.internal.steps.Heartbeats;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.jobs.Waits;
 import io.nonet.trial.internal.observe.Dependency;

@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.edit;
 
+import io.nonet.jobs.internal.model.JobReader;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.edit.NotEditableException;
@@ -34,7 +35,7 @@ final class AdviceTargets {
     /** @param text may have changes since it was parsed, but no other groups, tasks, services or templates */
     AdviceTargets(JobSpec spec, String text, UnaryOperator<String> withoutSecrets) {
         this.spec = spec;
-        this.job = JobModel.of(spec, "", text);
+        this.job = JobReader.read(spec, "", text);
         this.withoutSecrets = withoutSecrets;
     }
 

@@ -2,9 +2,9 @@ package io.nonet.trial.internal.fix;
 
 import io.nonet.jobs.internal.edit.NotEditableException;
 import io.nonet.observe.Observation.JobTried;
-import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
-import io.nonet.scenarios.workload.JobSource;
+import io.nonet.jobs.internal.parse.JobSource;
 import io.nonet.trial.internal.edit.AdviceEditor;
 import io.nonet.trial.internal.run.TrialRequest;
 import java.util.ArrayList;
@@ -38,7 +38,7 @@ record JobCopies(TrialRequest request, List<AdaptedJob> jobs, Map<Integer, Strin
             }
             String text = new AdviceEditor(jobs.get(change.file()).spec(), request::withoutSecrets)
                     .merge(file.hcl(), change.advice().lines());
-            files.set(change.file(), JobSource.withText(file, text));
+            files.set(change.file(), JobSource.of(file).withText(text));
         }
         return files;
     }

@@ -1,12 +1,12 @@
 package io.nonet.trial.internal.fix;
 
+import io.nonet.jobs.internal.parse.JobRefusal;
+import io.nonet.jobs.internal.running.ClusterJob;
 import io.nonet.client.nomad.Job;
 import io.nonet.cluster.Cluster;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.scenarios.workload.JobSource;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.scenarios.workload.SubmittedJobs;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.run.ParsedJobs;
 import io.nonet.trial.internal.run.TrialOutcome;
@@ -24,10 +24,10 @@ public record SameCluster(Cluster cluster) {
         try {
             parsed = ParsedJobs.on(cluster, request);
         } catch (JobFileException e) {
-            return TrialOutcome.refused(request, JobSource.obstacle(e));
+            return TrialOutcome.refused(request, JobRefusal.obstacle(e));
         }
         List<RunningJob> jobs = parsed.jobs().stream()
-                .map(job -> SubmittedJobs.of(cluster, job.spec(), job.model()))
+                .<RunningJob>map(job -> new ClusterJob(cluster, job.spec(), job.model()))
                 .toList();
         long before = jobs.stream().mapToLong(SameCluster::lastChange).max().orElse(0);
         TrialResult result;
@@ -36,7 +36,7 @@ public record SameCluster(Cluster cluster) {
         } catch (JobFileException e) {
             // It may not have touched a job of the same name.
             removeChangedAfter(before, jobs);
-            return TrialOutcome.refused(request, JobSource.obstacle(e));
+            return TrialOutcome.refused(request, JobRefusal.obstacle(e));
         }
         removeChangedAfter(0, jobs);
         return new TrialOutcome(result, End.JUDGED, request.onlyStarts(), parsed.jobs(), List.of(), Optional.empty());

@@ -1,12 +1,11 @@
 package io.nonet.trial.internal.git;
 
-import io.nonet.jobs.internal.outline.OwnBuilds;
 import io.nonet.jobs.internal.outline.ReadFiles;
 import io.nonet.jobs.internal.outline.Reading;
 import io.nonet.support.internal.FileErrors;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.scenarios.workload.JobSource;
+import io.nonet.jobs.internal.parse.JobSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,11 +74,10 @@ public final class OldFiles implements AutoCloseable {
         for (Path given : file.variableFiles()) {
             variables.add(revision.copy(given, false).orElse(given));
         }
-        Reading reading = JobSource.reading(file);
-        return JobSource.withReading(
-                JobSource.withFiles(file, name + ":" + path.getFileName(), old.hcl(), old.path(), variables),
-                // What the user has built is the new version.
-                reading.with(OwnBuilds.NONE)
+        Reading reading = JobSource.of(file).reading();
+        // What the user has built is the new version.
+JobFile copy = JobSource.of(file).withoutBuilds().withFiles(name + ":" + path.getFileName(), old.hcl(), old.path(), variables);
+return JobSource.of(copy).withReading(reading
                         .in(reading.scopeOf(path).in(revision.rootOf(old.path().orElseThrow()))));
     }
 

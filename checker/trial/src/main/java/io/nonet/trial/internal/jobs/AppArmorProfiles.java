@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.jobs;
 
+import io.nonet.junit.internal.FailureWords;
 import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.Allocation;
@@ -73,7 +74,7 @@ public final class AppArmorProfiles {
             }
             Notes.incident(
                     cluster.timeline(),
-                    "Nonet cannot tell whether the host's AppArmor is to blame: " + Story.reason(e));
+                    "Nonet cannot tell whether the host's AppArmor is to blame: " + FailureWords.reason(e));
             return;
         }
         if (!denials.isEmpty()) {

@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.jobs;
 
-import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobNeeds;
 import io.nonet.scenarios.workload.JobNeeds.Registry;

@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.jobs;
 
+import io.nonet.jobs.internal.running.ClusterJob;
 import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.Allocation;
@@ -19,12 +20,11 @@ import io.nonet.observe.internal.Repair;
 import io.nonet.scenarios.workload.AllocationHealth;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobNeeds;
-import io.nonet.scenarios.workload.PlannedJob;
+import io.nonet.jobs.internal.prepare.PlannedJob;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.scenarios.workload.SubmittedJobs;
-import io.nonet.scenarios.workload.Substitutes;
-import io.nonet.scenarios.workload.internal.JobTimes;
+import io.nonet.jobs.internal.prepare.Substitutes;
+import io.nonet.jobs.internal.running.JobTimes;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
@@ -79,7 +79,7 @@ public final class TrialJob {
         this.file = file.name();
         this.substitutes = planned.substitutes();
         this.dispatch = file.needs().dispatch();
-        this.running = SubmittedJobs.of(cluster, planned.spec(), planned.model());
+        this.running = new ClusterJob(cluster, planned.spec(), planned.model());
         this.submitted = running;
         this.model = planned.model();
         this.uptime = Uptime.forRecovery(model, cluster.timeline());

@@ -1,5 +1,7 @@
 package io.nonet.trial.internal.jobs;
 
+import io.nonet.junit.internal.FailureWords;
+import io.nonet.jobs.internal.prepare.JobPreparation;
 import io.nonet.cluster.internal.RunningCluster;
 import static java.util.Objects.requireNonNull;
 
@@ -12,14 +14,14 @@ import io.nonet.jobs.internal.health.Uptime;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.junit.Story;
 import io.nonet.observe.internal.Notes;
-import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.scenarios.workload.AllocationHealth;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.scenarios.workload.PlannedJob;
+import io.nonet.jobs.internal.prepare.PlannedJob;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.scenarios.workload.StartWatch;
+import io.nonet.jobs.internal.running.StartWatch;
 import io.nonet.scenarios.workload.TaskEndedException;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Reach;
@@ -89,7 +91,7 @@ public final class TrialJobs {
         for (AdaptedJob job : JobFiles.configuringClientsOnce(jobs)) {
             JobFile file = job.file();
             PlannedJob planned =
-                    story.step("plan job file " + file.name(), () -> PlannedJob.planWork(cluster, job, jobs));
+                    story.step("plan job file " + file.name(), () -> new JobPreparation(cluster).prepareWork(job, jobs));
             TrialJob other = byId.put(planned.spec().id(), new TrialJob(cluster, timers, file, planned));
             if (other != null) {
                 throw new JobFileException(
@@ -110,7 +112,7 @@ public final class TrialJobs {
         List<TrialJob> planned = new ArrayList<>();
         for (AdaptedJob job : JobFiles.configuringClientsOnce(jobs)) {
             try {
-                planned.add(new TrialJob(cluster, timers, job.file(), PlannedJob.plan(cluster, job, jobs, data)));
+                planned.add(new TrialJob(cluster, timers, job.file(), new JobPreparation(cluster).prepare(job, jobs, data)));
             } catch (JobFileException e) {
                 refused.accept(job, e);
             }
@@ -229,7 +231,7 @@ public final class TrialJobs {
                 groups().stream().flatMap(group -> group.services().stream()).toList();
         return asking.stream()
                 .flatMap(group -> group.block().lookups().stream()
-                        .filter(lookup -> provided.stream().noneMatch(lookup::finds))
+                        .filter(lookup -> provided.stream().noneMatch(service -> service.isFoundBy(lookup)))
                         .filter(lookup -> lookup.inNomad() || !inConsul.contains(lookup.service()))
                         .map(lookup -> "Job " + group.job() + " looks up the service " + lookup.service() + " in "
                                 + lookup.provider() + ", which nobody provides. "
@@ -338,7 +340,7 @@ public final class TrialJobs {
             job.running.awaitHealthy();
             return Optional.empty();
         } catch (TaskEndedException | ConditionTimeoutException e) {
-            return Optional.of(Story.reason(e));
+            return Optional.of(FailureWords.reason(e));
         }
     }
 
@@ -386,7 +388,7 @@ public final class TrialJobs {
                     })
                     .map("it does not stay healthy: "::concat);
         } catch (TaskEndedException e) {
-            problem = Optional.of(Story.reason(e));
+            problem = Optional.of(FailureWords.reason(e));
         }
         return problem.map(words -> new NotStarted(requireNonNull(unhealthy.get()), words));
     }
@@ -423,7 +425,7 @@ public final class TrialJobs {
                 return missing;
             });
         } catch (TaskEndedException | GivenUp e) {
-            return Optional.of(Story.reason(e));
+            return Optional.of(FailureWords.reason(e));
         }
     }
 
@@ -449,7 +451,7 @@ public final class TrialJobs {
                     })
                     .map(missing -> missing + blockerWatch.lastAnswers());
         } catch (TaskEndedException | GivenUp e) {
-            return Optional.of(Story.reason(e) + blockerWatch.lastAnswers());
+            return Optional.of(FailureWords.reason(e) + blockerWatch.lastAnswers());
         }
     }
 
@@ -509,7 +511,7 @@ public final class TrialJobs {
         try {
             return waits.until(what, extended, stableFor, lastChange, healthy, stayedUp);
         } catch (GivenUp e) {
-            return Optional.of(Story.reason(e));
+            return Optional.of(FailureWords.reason(e));
         }
     }
 

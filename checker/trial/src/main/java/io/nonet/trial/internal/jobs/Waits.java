@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.jobs;
 
+import io.nonet.junit.internal.FailureWords;
 import io.nonet.client.ClientException;
 import io.nonet.cluster.NoAgreedLeaderException;
 import io.nonet.junit.Story;
@@ -176,7 +177,7 @@ public record Waits(Timeline timeline) {
                     call.throwIfIncompleteAnswer();
                 }
                 unanswered = true;
-                return Optional.of(Story.reason(e));
+                return Optional.of(FailureWords.reason(e));
             }
         }
     }

@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.jobs;
 
+import io.nonet.jobs.internal.running.ClusterJob;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobStub;
 import io.nonet.cluster.Cluster;
@@ -60,7 +61,7 @@ public final class WorkLaunch {
                 "Nomad launches job " + job.id(),
                 SOON_DUE.plus(Waits.RECOVERY),
                 Waits.that(() -> next.get().isPresent()));
-        return new RunningJob(
+        return new ClusterJob(
                 cluster, submitted.nomad().jobs().spec(next.get().orElseThrow()).orElseThrow());
     }
 

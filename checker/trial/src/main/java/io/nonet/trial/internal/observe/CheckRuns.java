@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.observe;
 
+import io.nonet.junit.internal.FailureWords;
 import static java.util.Objects.requireNonNullElse;
 
 import io.nonet.chaos.internal.workload.RepeatedWork;
@@ -185,9 +186,9 @@ public final class CheckRuns implements AutoCloseable {
         } catch (ExecutionException e) {
             Throwable cause = requireNonNullElse(e.getCause(), e);
             if (cause instanceof EnvironmentUnusableException || cause instanceof MachineException) {
-                throw new InconclusiveException("Nonet cannot run your check: " + Story.reason(cause));
+                throw new InconclusiveException("Nonet cannot run your check: " + FailureWords.reason(cause));
             }
-            error = Optional.of(timeline.redaction().apply(Story.reason(cause)));
+            error = Optional.of(timeline.redaction().apply(FailureWords.reason(cause)));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InconclusiveException("interrupted");

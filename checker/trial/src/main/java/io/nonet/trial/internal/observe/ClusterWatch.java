@@ -1,12 +1,12 @@
 package io.nonet.trial.internal.observe;
 
+import io.nonet.junit.internal.FailureWords;
 import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.chaos.internal.workload.RepeatedWork;
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.cluster.Cluster;
 import io.nonet.jobs.internal.relay.Relay;
-import io.nonet.junit.Story;
 import io.nonet.topology.internal.ConsulNames;
 import io.nonet.trial.internal.jobs.ClusterTimers;
 import io.nonet.trial.internal.round.Phrases;
@@ -144,7 +144,7 @@ public final class ClusterWatch implements AutoCloseable {
                     .anyMatch(server -> isDisturbed.test(server.name()));
             if (!isExpected) {
                 saw(
-                        "a server that Nonet did not disturb did not answer (" + Story.reason(e) + ")",
+                        "a server that Nonet did not disturb did not answer (" + FailureWords.reason(e) + ")",
                         cluster.timeline().since(asked).plus(PAUSE),
                         false);
             }

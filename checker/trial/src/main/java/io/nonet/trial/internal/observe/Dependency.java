@@ -56,7 +56,7 @@ public record Dependency(Group caller, String service, boolean wasSeen) {
             candidates(caller, jobs.groups()).forEach(service -> {
                 boolean wasSeen = !Collections.disjoint(
                         targets, instances.computeIfAbsent(service.name(), new ServiceCatalog(cluster)::instances));
-                if (wasSeen || caller.block().lookups().stream().anyMatch(lookup -> lookup.finds(service))) {
+                if (wasSeen || caller.block().lookups().stream().anyMatch(lookup -> service.isFoundBy(lookup))) {
                     found.add(new Dependency(caller, service.name(), wasSeen));
                 }
             });

@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.observe;
 
-import io.nonet.scenarios.workload.internal.ProblemAges;
+import io.nonet.jobs.internal.steps.ProblemAges;
 import io.nonet.trial.internal.round.Span;
 import java.util.HashMap;
 import java.util.Map;

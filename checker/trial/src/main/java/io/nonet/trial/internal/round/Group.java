@@ -148,7 +148,7 @@ public record Group(
 
     public boolean looksUp(Group other) {
         return block.lookups().stream()
-                .anyMatch(lookup -> other.services().stream().anyMatch(lookup::finds));
+                .anyMatch(lookup -> other.services().stream().anyMatch(service -> service.isFoundBy(lookup)));
     }
 
     /** The names of the tasks that run for as long as their allocation: first the main tasks, then the sidecars, then Envoy. */

@@ -2,7 +2,7 @@ package io.nonet.trial.internal.round;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.nonet.observe.Observation.JobTried.Finding;
-import io.nonet.scenarios.workload.Substitutes;
+import io.nonet.jobs.internal.prepare.Substitutes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -64,7 +64,7 @@ public final class Members {
         List<Group> others = beside(group);
         List<Group> callers = all.stream()
                 .filter(other -> !other.equals(group))
-                .filter(other -> other.block().lookups().stream().anyMatch(lookup -> lookup.finds(service)))
+                .filter(other -> other.block().lookups().stream().anyMatch(lookup -> service.isFoundBy(lookup)))
                 .toList();
         return !others.isEmpty() && callers.equals(others) && others.stream().allMatch(group::looksUp);
     }

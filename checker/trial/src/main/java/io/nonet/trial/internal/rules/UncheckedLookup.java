@@ -39,7 +39,7 @@ final class UncheckedLookup implements Rule<GroupFacts> {
         return facts.round.record.groups().stream()
                 .filter(other -> !other.group().equals(facts.group))
                 .filter(other -> other.group().services().stream()
-                        .anyMatch(one -> lookup.finds(one) && !one.checks().isEmpty()))
+                        .anyMatch(one -> one.isFoundBy(lookup) && !one.checks().isEmpty()))
                 .anyMatch(other -> facts.round.events(other).have(EventType.STARTED)
                         || (facts.impact.has(FREEZES_TASK) && !other.wasSpared()));
     }

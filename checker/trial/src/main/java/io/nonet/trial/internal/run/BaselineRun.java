@@ -1,5 +1,7 @@
 package io.nonet.trial.internal.run;
 
+import io.nonet.junit.internal.FailureWords;
+import io.nonet.jobs.internal.running.SubmittedJob;
 import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
@@ -10,7 +12,6 @@ import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.scenarios.workload.SubmittedJobs;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.jobs.Waits;
 import io.nonet.trial.internal.round.Findings;
@@ -52,7 +53,7 @@ public final class BaselineRun {
                         RunningCluster.of(cluster).readiness().check().recover(Polling.READY_AGAIN);
                         stop(cluster, jobs);
                         return KnownGoodJob.like(
-                                        jobs.stream().map(SubmittedJobs::model).toList(), cluster.topology())
+                                        jobs.stream().map(job -> SubmittedJob.of(job).model()).toList(), cluster.topology())
                                 .stream()
                                 .map(job -> job.prepare(cluster, failed))
                                 .toList();
@@ -75,7 +76,7 @@ public final class BaselineRun {
             if (Thread.currentThread().isInterrupted()) {
                 throw e;
             }
-            return notRun(versions, cluster.timeline().redaction().apply(Story.reason(e)));
+            return notRun(versions, cluster.timeline().redaction().apply(FailureWords.reason(e)));
         }
     }
 

@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.run;
 
-import io.nonet.junit.Story;
+import io.nonet.junit.internal.FailureWords;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.internal.Notes;
 
@@ -21,7 +21,7 @@ final class CleanUp {
             action.run();
             return true;
         } catch (RuntimeException | AssertionError e) {
-            Notes.incident(timeline, "Nonet could not " + what + ": " + Story.reason(e));
+            Notes.incident(timeline, "Nonet could not " + what + ": " + FailureWords.reason(e));
             return false;
         }
     }

@@ -1,15 +1,15 @@
 package io.nonet.trial.internal.run;
 
+import io.nonet.junit.internal.FailureWords;
+import io.nonet.jobs.internal.parse.JobRefusal;
 import io.nonet.cluster.internal.RunningCluster;
 import static java.util.Objects.requireNonNullElse;
 
 import io.nonet.client.ClientException;
 import io.nonet.cluster.Cluster;
-import io.nonet.junit.Story;
 import io.nonet.observe.Judged;
 import io.nonet.observe.Verdict;
 import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.scenarios.workload.JobSource;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.jobs.InconclusiveException;
 import java.util.ArrayList;
@@ -43,17 +43,17 @@ final class ClusterErrors {
     /** The job's own failures are findings. So an exception is the fault of the cluster, of Nonet, or of the user's input. */
     Ending notTheJobsFault(Throwable e) {
         Optional<String> incomplete =
-                RunningCluster.of(cluster).clients().incompleteAnswerSince(began).map(Story::reason);
+                RunningCluster.of(cluster).clients().incompleteAnswerSince(began).map(FailureWords::reason);
         if (incomplete.isPresent() && !Thread.currentThread().isInterrupted()) {
             // Whatever else went wrong may follow from it.
             return new Ending(
                     Verdict.INCONCLUSIVE, cluster.timeline().redaction().apply(incomplete.get()));
         }
         if (e instanceof JobFileException wrongInput) {
-            String reason = cluster.timeline().redaction().apply(Story.reason(e));
-            throw reason.equals(Story.reason(e))
+            String reason = cluster.timeline().redaction().apply(FailureWords.reason(e));
+            throw reason.equals(FailureWords.reason(e))
                     ? wrongInput
-                    : JobSource.refusal(JobSource.obstacle(wrongInput)
+                    : new JobRefusal(JobRefusal.obstacle(wrongInput)
                             .changing(cluster.timeline().redaction()::apply));
         }
         if (Thread.currentThread().isInterrupted()) {
@@ -65,7 +65,7 @@ final class ClusterErrors {
                 : Verdict.INCONCLUSIVE;
         // The failure of another thread comes wrapped.
         Throwable own = e instanceof IllegalStateException ? requireNonNullElse(e.getCause(), e) : e;
-        String reason = withMissingServices(Story.reason(own));
+        String reason = withMissingServices(FailureWords.reason(own));
         return verdict == Verdict.INCONCLUSIVE && !missingServices.isEmpty()
                 ? new Ending(verdict, reason, FindingType.MISSING_SERVICE)
                 : new Ending(verdict, reason);

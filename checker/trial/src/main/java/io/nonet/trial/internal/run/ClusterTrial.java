@@ -1,5 +1,8 @@
 package io.nonet.trial.internal.run;
 
+import io.nonet.jobs.internal.parse.JobParser;
+import io.nonet.jobs.internal.prepare.JobObstacles;
+import io.nonet.jobs.internal.prepare.JobAdapter;
 import io.nonet.chaos.internal.workload.RepeatedWork;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.Cluster;
@@ -11,9 +14,9 @@ import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.NoteType;
 import io.nonet.observe.internal.Notes;
 import io.nonet.scenarios.trial.TrialResult;
-import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.scenarios.workload.Substitutes;
+import io.nonet.jobs.internal.prepare.Substitutes;
 import io.nonet.topology.internal.LeftOutSettings;
 import io.nonet.trial.internal.disturb.Rehearsal;
 import io.nonet.trial.internal.finding.FindingType;
@@ -98,7 +101,7 @@ final class ClusterTrial {
             if (refused.isPresent()) {
                 return Optional.of(new Ending(Verdict.FAILED, refused.get().reason(), FindingType.CANNOT_RUN));
             }
-            parsed.jobs().forEach(job -> job.requireArtifactsUsed(parsed.jobs()));
+            parsed.jobs().forEach(job -> JobObstacles.requireArtifactsUsed(job, parsed.jobs()));
             UnaryOperator<List<AdaptedJob>> withoutLuck =
                     some -> request.onlyStarts() ? some : Splays.removed(some, parsed.ofAllVersions());
             List<AdaptedJob> old = withoutLuck.apply(OldVersions.of(parsed.jobs(), parsed.old()).stream()
@@ -183,7 +186,7 @@ final class ClusterTrial {
         if (request.change().isPresent()) {
             // A rehearsal runs batch jobs itself, and needs one that gets requests.
             return running.get(0).model().isBatch()
-                    ? List.of(AdaptedJob.of(KnownGoodJob.anyFor(cluster.topology()), file -> file.parse(cluster)))
+                    ? List.of(JobAdapter.of(KnownGoodJob.anyFor(cluster.topology()), file -> JobParser.of(file).parse(cluster)))
                     : running;
         }
         List<AdaptedJob> batch =

@@ -5,7 +5,7 @@ import io.nonet.junit.Story;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.NoteType;
 import io.nonet.observe.internal.Notes;
-import io.nonet.scenarios.workload.internal.Heartbeats;
+import io.nonet.jobs.internal.steps.Heartbeats;
 import io.nonet.trial.internal.disturb.Setup;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.jobs.TrialJobs;

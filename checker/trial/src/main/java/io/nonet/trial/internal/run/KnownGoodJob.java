@@ -12,7 +12,7 @@ import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.JobNeeds;
 import io.nonet.scenarios.workload.VaultNeeds;
-import io.nonet.scenarios.workload.internal.ShippedJobFiles;
+import io.nonet.jobs.internal.parse.ShippedJobFiles;
 import io.nonet.topology.Driver;
 import io.nonet.topology.Topology;
 import io.nonet.topology.versions.internal.VersionFacts;

@@ -1,17 +1,17 @@
 package io.nonet.trial.internal.run;
 
+import io.nonet.junit.internal.FailureWords;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobPlan;
 import io.nonet.cluster.Cluster;
 import io.nonet.jobs.internal.KeptData;
-import io.nonet.junit.Story;
 import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.RunFolder;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.NoteType;
 import io.nonet.observe.internal.Notes;
-import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.jobs.TrialJob;
@@ -83,7 +83,7 @@ public final class LastingStart implements TrialCluster {
     public List<Outcome> run(List<AdaptedJob> jobs, KeptData data) {
         List<Outcome> refused = new ArrayList<>();
         TrialJobs planned = TrialJobs.planKeeping(
-                cluster, jobs, data, (job, e) -> refused.add(Outcome.refused(job, Story.reason(e))));
+                cluster, jobs, data, (job, e) -> refused.add(Outcome.refused(job, FailureWords.reason(e))));
         List<String> missing = planned.missingServices(planned.groups());
         missing.forEach(text -> Notes.notCovered(timeline(), text));
         List<TrialJob> rest = new ArrayList<>();
@@ -153,7 +153,7 @@ public final class LastingStart implements TrialCluster {
             failure = JobStart.run(cluster, jobs, List.of(), this, new Starts());
         } catch (JobFileException e) {
             // There is no room for it beside the others.
-            String reason = timeline().redaction().apply(Story.reason(e));
+            String reason = timeline().redaction().apply(FailureWords.reason(e));
             TrialJob job = rest.stream()
                     .filter(one -> reason.startsWith(one.file + ": "))
                     .findFirst()

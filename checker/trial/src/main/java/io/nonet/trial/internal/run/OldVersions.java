@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.run;
 
 import io.nonet.client.nomad.JobSpec;
-import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.trial.internal.round.Phrases;
 import java.util.List;

@@ -1,16 +1,19 @@
 package io.nonet.trial.internal.run;
 
+import io.nonet.jobs.internal.parse.JobParser;
+import io.nonet.jobs.internal.prepare.JobObstacles;
+import io.nonet.jobs.internal.prepare.JobAdapter;
 import io.nonet.cluster.Cluster;
 import io.nonet.junit.Story;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Verdict;
 import io.nonet.scenarios.trial.TrialResult;
-import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.scenarios.workload.JobSource;
-import io.nonet.scenarios.workload.Substitutes;
-import io.nonet.scenarios.workload.internal.SharedVariables;
+import io.nonet.jobs.internal.parse.JobSource;
+import io.nonet.jobs.internal.prepare.Substitutes;
+import io.nonet.jobs.internal.parse.SharedVariables;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.Findings;
@@ -40,7 +43,7 @@ public record ParsedJobs(List<AdaptedJob> jobs, List<AdaptedJob> old) {
         Story story = new Story(cluster.timeline());
         Function<JobFile, AdaptedJob> parser = file -> story.step(
                 "read job file " + file.name(),
-                () -> AdaptedJob.of(file, cluster.topology(), one -> one.parse(cluster)));
+                () -> JobAdapter.of(file, cluster.topology(), one -> JobParser.of(one).parse(cluster)));
         return of(
                 request,
                 files -> SharedVariables.declare(files).stream().map(parser).toList());
@@ -51,7 +54,7 @@ public record ParsedJobs(List<AdaptedJob> jobs, List<AdaptedJob> old) {
         List<AdaptedJob> jobs = parser.apply(request.files());
         request.requireCachesIn(jobs);
         List<JobFile> old = request.oldFiles().stream()
-                .map(file -> JobSource.withReading(file, JobSource.reading(file).asOldVersion()))
+                .map(file -> JobSource.of(file).withReading(JobSource.of(file).reading().asOldVersion()))
                 .toList();
         if (old.isEmpty()) {
             return new ParsedJobs(jobs, List.of());
@@ -76,7 +79,7 @@ public record ParsedJobs(List<AdaptedJob> jobs, List<AdaptedJob> old) {
     /** The end of a trial whose jobs the user's own agents would refuse, with a finding for each refusal; empty if they would not. */
     public Optional<TrialResult> refusedBy(Topology topology) {
         List<Finding> findings = jobs.stream()
-                .flatMap(job -> job.refusals(topology).stream()
+                .flatMap(job -> JobObstacles.refusals(job, topology).stream()
                         .map(refusal -> Findings.of(
                                 FindingType.CANNOT_RUN,
                                 refusal.prefixed(job.file().name() + ": "))))

@@ -1,9 +1,9 @@
 package io.nonet.trial.internal.run;
 
+import io.nonet.junit.internal.FailureWords;
 import io.nonet.cluster.Cluster;
-import io.nonet.junit.Story;
 import io.nonet.observe.internal.Notes;
-import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.trial.internal.jobs.AppArmorProfiles;
 import io.nonet.trial.internal.jobs.InconclusiveException;
@@ -34,12 +34,12 @@ record ReleaseTrial(Cluster cluster, DisturbanceQueue queue, JobsUnderLoad load)
             failedStart = load.run(jobs, forBothVersions(chosen, jobs), rounds -> rounds.release(queue));
         } catch (InconclusiveException e) {
             throw new InconclusiveException(
-                    "The old version does not work, which says nothing about the new one. " + Story.reason(e));
+                    "The old version does not work, which says nothing about the new one. " + FailureWords.reason(e));
         }
         failedStart.ifPresent(ending -> {
             new AppArmorProfiles(cluster).requireNoneToBlame(jobs, ending.reason());
             JobFileException refusal = OldVersions.unusable(ending.reason());
-            throw load.hadTrouble() ? new InconclusiveException(Story.reason(refusal)) : refusal;
+            throw load.hadTrouble() ? new InconclusiveException(FailureWords.reason(refusal)) : refusal;
         });
         return jobs;
     }

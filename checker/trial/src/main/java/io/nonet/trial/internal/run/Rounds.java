@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.run;
 
+import io.nonet.junit.internal.FailureWords;
 import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.cluster.Cluster;
 import io.nonet.junit.Story;
@@ -347,7 +348,7 @@ final class Rounds {
             }
             areBack = false;
             // The jobs had room before, so their files are not wrong.
-            inVain.accept(errors.notTheJobsFault(new InconclusiveException(Story.reason(e))));
+            inVain.accept(errors.notTheJobsFault(new InconclusiveException(FailureWords.reason(e))));
             return Optional.empty();
         }
     }

@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.run;
 
+import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.client.nomad.JobSpec;
-import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.topology.Driver;
@@ -60,7 +60,7 @@ public final class SmallestTopology {
 
     /** Whether a task has the Docker driver or may run the {@code docker} command, or a constraint asks for that driver. */
     private static boolean needsDocker(JobSpec job) {
-        for (TaskBlock task : JobModel.of(job).tasks()) {
+        for (TaskBlock task : JobReader.read(job).tasks()) {
             if (task.driver().equals("docker") || task.texts().get().stream().anyMatch(SmallestTopology::namesDocker)) {
                 return true;
             }

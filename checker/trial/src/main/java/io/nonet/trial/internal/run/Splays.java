@@ -1,12 +1,12 @@
 package io.nonet.trial.internal.run;
 
+import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobEditor;
-import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.TemplateBlock;
-import io.nonet.scenarios.workload.AdaptedJob;
-import io.nonet.scenarios.workload.Substitutes;
+import io.nonet.jobs.internal.prepare.AdaptedJob;
+import io.nonet.jobs.internal.prepare.Substitutes;
 import java.util.List;
 
 /**
@@ -43,7 +43,7 @@ final class Splays {
                 spec,
                 job.substitutes().and(new Substitutes(false, List.of(words), List.of())),
                 job.unset(),
-                JobModel.of(spec, job.file().name(), job.file().hcl()),
+                JobReader.read(spec, job.file().name(), job.file().hcl()),
                 job.written(),
                 job.newerNeeds());
     }

@@ -1,8 +1,8 @@
 package io.nonet.trial.internal.run;
 
+import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.internal.KnownDifference;
-import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.refusals.Refusals;
 import io.nonet.observe.Observation.JobTried;
@@ -24,7 +24,7 @@ final class TrialDifferences {
 
     /** Looks for what a stock client would refuse. */
     synchronized void addJob(JobSpec job) {
-        if (uses(JobModel.of(job).tasks(), "raw_exec")) {
+        if (uses(JobReader.read(job).tasks(), "raw_exec")) {
             ofAPass.add(KnownDifference.RAW_EXEC);
         }
         if (Refusals.needsDockerVolumes(job)) {

@@ -1,10 +1,10 @@
 package io.nonet.trial.internal.run;
 
+import io.nonet.junit.internal.FailureWords;
 import io.nonet.client.ClientException;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NotReadyException;
-import io.nonet.junit.Story;
 import io.nonet.observe.Observation.Check;
 import io.nonet.observe.Observation.Diagnosed;
 import io.nonet.observe.Observation.JobTried;
@@ -17,7 +17,7 @@ import io.nonet.observe.internal.Notes;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.scenarios.workload.Substitutes;
+import io.nonet.jobs.internal.prepare.Substitutes;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.jobs.InconclusiveException;
 import io.nonet.trial.internal.jobs.Waits;
@@ -177,7 +177,7 @@ public final class TrialRun {
             part = new Part(
                     timeline,
                     List.of(),
-                    Optional.of(new Ending(Verdict.INCONCLUSIVE, Story.reason(e))),
+                    Optional.of(new Ending(Verdict.INCONCLUSIVE, FailureWords.reason(e))),
                     true,
                     Substitutes.NONE,
                     false);

@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.traffic;
 
+import io.nonet.jobs.internal.running.TrafficSender;
 import io.nonet.cluster.internal.RunningCluster;
 import static java.util.Objects.requireNonNull;
 
@@ -14,7 +15,6 @@ import io.nonet.observe.internal.Notes;
 import io.nonet.scenarios.trial.Balancer;
 import io.nonet.scenarios.workload.Answered;
 import io.nonet.scenarios.workload.Polling;
-import io.nonet.scenarios.workload.ServiceTraffic;
 import io.nonet.topology.NodeSpec;
 import io.nonet.trial.internal.jobs.InconclusiveException;
 import io.nonet.trial.internal.jobs.TrialJobs;
@@ -149,7 +149,7 @@ public final class Clients implements AutoCloseable {
                     : pause.multipliedBy(SLOWER);
             starts.put(
                     probe,
-                    () -> Sender.of(ServiceTraffic.of(
+                    () -> Sender.of(TrafficSender.of(
                             probe.service(),
                             Collections.nCopies(PER_PROBE * moreClients(probe, own), throttle.apply(client, own)),
                             own,
@@ -275,7 +275,7 @@ public final class Clients implements AutoCloseable {
         withRecords.put(store.probe, store);
         senders.put(
                 store.probe,
-                Sender.of(ServiceTraffic.of(
+                Sender.of(TrafficSender.of(
                         store.probe.service(),
                         Collections.nCopies(clients, store.client(timeline::nanos)),
                         PAUSE.multipliedBy(SLOWER),

@@ -7,7 +7,7 @@ import io.nonet.client.consul.ServiceInstance;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.MachineException;
 import io.nonet.jobs.internal.discovery.Instance;
-import io.nonet.scenarios.workload.internal.Instances;
+import io.nonet.jobs.internal.running.Instances;
 import io.nonet.topology.internal.ConsulNames;
 import java.time.Duration;
 import java.util.HashMap;

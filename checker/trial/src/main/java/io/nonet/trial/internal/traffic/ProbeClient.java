@@ -1,5 +1,7 @@
 package io.nonet.trial.internal.traffic;
 
+import io.nonet.jobs.internal.relay.DialerSockets;
+import io.nonet.jobs.internal.running.TrafficSender;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNullElse;
 
@@ -8,7 +10,6 @@ import io.nonet.jobs.internal.relay.Dialer;
 import io.nonet.jobs.internal.relay.Relay;
 import io.nonet.scenarios.trial.Balancer;
 import io.nonet.scenarios.workload.Answered;
-import io.nonet.scenarios.workload.ServiceTraffic;
 import io.nonet.trial.internal.round.Requests;
 import io.nonet.trial.internal.round.ServiceProbe;
 import io.nonet.trial.internal.round.ServiceProbe.Call;
@@ -40,7 +41,7 @@ import nonet.internal.okhttp3.Response;
  * Sends a test request to one instance of a service after the other, each on a new connection, and never repeats one. It accepts any
  * certificate: those of a job are for the names of its real cluster. Safe for use by several threads.
  */
-final class ProbeClient implements ServiceTraffic.Client, KeptClients.Connector {
+final class ProbeClient implements TrafficSender.Client, KeptClients.Connector {
 
     private static final int LONGEST_BODY = 200;
     private static final int MOST_REDIRECTS = 5;
@@ -61,7 +62,7 @@ final class ProbeClient implements ServiceTraffic.Client, KeptClients.Connector 
         this.nextTarget = nextTarget;
         this.nanos = nanos;
         OkHttpClient.Builder builder = OkHttpClients.oneAttempt()
-                .socketFactory(dialer.sockets())
+                .socketFactory(new DialerSockets(dialer))
                 .callTimeout(timeout)
                 .readTimeout(timeout);
         if (call.tls()) {

@@ -1,11 +1,11 @@
 package io.nonet.trial.internal.traffic;
 
+import io.nonet.jobs.internal.running.TrafficSender;
 import static java.util.Objects.requireNonNullElse;
 
 import io.nonet.jobs.internal.discovery.Instance;
 import io.nonet.observe.Timeline;
 import io.nonet.scenarios.workload.Answered;
-import io.nonet.scenarios.workload.ServiceTraffic;
 import io.nonet.trial.internal.jobs.Waits;
 import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.round.Requests;
@@ -85,7 +85,7 @@ final class StoreService {
     }
 
     /** A replica gets logins, since it takes no writes. */
-    ServiceTraffic.Client client(LongSupplier nanos) {
+    TrafficSender.Client client(LongSupplier nanos) {
         if (writer.isPresent()) {
             return writer.get();
         }

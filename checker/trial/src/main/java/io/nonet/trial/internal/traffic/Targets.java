@@ -119,7 +119,7 @@ final class Targets {
     private Supplier<List<Instance>> follow(Lookup lookup) {
         List<ServiceBlock> checked = jobs.groupsOfAllVersions().stream()
                 .flatMap(group -> group.services().stream())
-                .filter(service -> lookup.finds(service) && !service.checks().isEmpty())
+                .filter(service -> service.isFoundBy(lookup) && !service.checks().isEmpty())
                 .toList();
         List<Discovery> each = jobs.groupsOfAllVersions().stream()
                 .flatMap(group -> group.services().stream()

@@ -2,7 +2,7 @@ package io.nonet.trial.internal.traffic;
 
 import io.nonet.jobs.internal.relay.Relay;
 import io.nonet.scenarios.workload.Answered;
-import io.nonet.scenarios.workload.ServiceTraffic.Client;
+import io.nonet.jobs.internal.running.TrafficSender.Client;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 

@@ -1,9 +1,9 @@
 package io.nonet.trial.internal.traffic;
 
+import io.nonet.jobs.internal.running.TrafficSender;
 import static java.util.Objects.requireNonNullElse;
 
 import io.nonet.scenarios.workload.Answered;
-import io.nonet.scenarios.workload.ServiceTraffic;
 import io.nonet.trial.internal.round.Requests;
 import io.nonet.trial.internal.store.Ledger;
 import io.nonet.trial.internal.store.Store;
@@ -23,7 +23,7 @@ import java.util.function.Supplier;
  * Writes the numbered test records of a {@link Ledger} to a job's database, each on a new connection. Where all instances take writes, it
  * asks one after the other. Else it stays with the one that does, and looks for another when that fails. Safe for use by several threads.
  */
-final class WriteClient implements ServiceTraffic.Client, KeptClients.Connector {
+final class WriteClient implements TrafficSender.Client, KeptClients.Connector {
     final Ledger ledger;
 
     private final Function<Target, InetSocketAddress> way;

@@ -1,10 +1,11 @@
 package io.nonet.trial.internal.change;
 
+import io.nonet.jobs.internal.prepare.JobAdapter;
 import io.nonet.agentfiles.internal.AgentFilesReader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.jobs.testing.TestingJob;
-import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.rollout.AgentChange;
@@ -35,7 +36,7 @@ class PlannedChangeTest {
 
     private static Optional<String> moved(Topology next, String more) {
         Topology today = like(BOTH, BOTH);
-        AdaptedJob job = AdaptedJob.of(
+        AdaptedJob job = JobAdapter.of(
                 new JobFile("shop.nomad", ""),
                 today,
                 any -> TestingJob.job("{'Name':'web','Volumes':{'v':{'Type':'host','Source':'Mail'}}" + more + "}"));

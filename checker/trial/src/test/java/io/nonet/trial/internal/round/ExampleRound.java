@@ -5,7 +5,7 @@ import io.nonet.client.nomad.TaskState;
 import io.nonet.jobs.internal.mistakes.LostBehaviour;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.scenarios.workload.Answered;
-import io.nonet.scenarios.workload.Substitutes;
+import io.nonet.jobs.internal.prepare.Substitutes;
 import io.nonet.trial.internal.round.CheckRecord.Run;
 import io.nonet.trial.internal.round.RoundRecord.Traffic;
 import io.nonet.trial.internal.verdict.RoundJudge;

@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.round;
 
+import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.testing.TestingJob;
@@ -25,7 +26,7 @@ public final class TestingGroups {
 
     /** The first group of a job. */
     public static Group of(JobSpec spec, int count, String nomad) {
-        JobModel job = JobModel.of(spec);
+        JobModel job = JobReader.read(spec);
         return Group.of(job, job.groups().get(0), count, nomad);
     }
 

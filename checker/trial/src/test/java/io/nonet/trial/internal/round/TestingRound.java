@@ -7,7 +7,7 @@ import io.nonet.jobs.testing.TestingJob;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.scenarios.workload.Answered;
-import io.nonet.scenarios.workload.Substitutes;
+import io.nonet.jobs.internal.prepare.Substitutes;
 import io.nonet.trial.internal.round.RoundRecord.Traffic;
 import io.nonet.trial.internal.verdict.RoundJudge;
 import java.time.Duration;

@@ -10,7 +10,7 @@ import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Redaction;
 import io.nonet.observe.Verdict;
 import io.nonet.scenarios.workload.Answered;
-import io.nonet.scenarios.workload.Substitutes;
+import io.nonet.jobs.internal.prepare.Substitutes;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.CheckRecord;
 import io.nonet.trial.internal.round.DiskRecord;

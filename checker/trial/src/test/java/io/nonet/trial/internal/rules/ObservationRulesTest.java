@@ -5,7 +5,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.nonet.observe.Redaction;
 import io.nonet.scenarios.trial.Balancer;
-import io.nonet.scenarios.workload.Substitutes;
+import io.nonet.jobs.internal.prepare.Substitutes;
 import io.nonet.trial.internal.round.DiskRecord;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.GroupRecord;

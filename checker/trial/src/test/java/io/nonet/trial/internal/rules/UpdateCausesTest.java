@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.rules;
 
+import io.nonet.jobs.internal.model.JobReader;
 import static io.nonet.trial.internal.round.TestingRound.tenSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -114,7 +115,7 @@ class UpdateCausesTest {
     }
 
     private static List<Group> members(String peers) {
-        JobModel job = JobModel.of(TestingJob.job(MEMBER.formatted("a", peers) + "," + MEMBER.formatted("b", peers)));
+        JobModel job = JobReader.read(TestingJob.job(MEMBER.formatted("a", peers) + "," + MEMBER.formatted("b", peers)));
         return job.groups().stream()
                 .map(block -> Group.of(job, block, 1, "1.6.3"))
                 .toList();

@@ -1,9 +1,9 @@
 package io.nonet.trial.internal.run;
 
+import io.nonet.jobs.internal.model.JobReader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.nomad.JobSpec;
-import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.testing.TestingJob;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Advice;
@@ -68,7 +68,7 @@ class BaselineRunTest {
                 TestingJob.job("{'Name':'a','Tasks':[{'Driver':'java'}]}").with(json -> json.put("Type", "system"));
 
         assertThat(KnownGoodJob.like(
-                        Stream.of(job, job, system).map(JobModel::of).toList(), Topology.nineNodes()))
+                        Stream.of(job, job, system).map(JobReader::read).toList(), Topology.nineNodes()))
                 .containsExactly(
                         new KnownGoodJob(Driver.DOCKER, false, true, false),
                         new KnownGoodJob(Driver.EXEC, false, false, true),

@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.run;
 
+import io.nonet.jobs.internal.model.JobReader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.jobs.internal.model.JobModel;
@@ -68,7 +69,7 @@ class FileChoiceTest {
     @ParameterizedTest
     @CsvSource({"service, true", "batch, false"})
     void aWorkerThatRunsAloneMeetsAPartition(String type, boolean isAdded) {
-        JobModel job = JobModel.of(
+        JobModel job = JobReader.read(
                 TestingJob.job("{'Name':'g','Count':1,'Tasks':[{}]}").with(json -> json.put("Type", type)));
 
         assertThat(Selection.USUAL
@@ -85,7 +86,7 @@ class FileChoiceTest {
     }
 
     private static List<JobModel> job(String type, String fields) {
-        return List.of(JobModel.of(
+        return List.of(JobReader.read(
                 TestingJob.job("{'Name':'g','Count':2," + fields + "}").with(json -> json.put("Type", type))));
     }
 

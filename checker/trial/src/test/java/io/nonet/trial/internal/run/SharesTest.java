@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.run;
 
+import io.nonet.jobs.internal.model.JobReader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.nomad.JobSpec;
@@ -122,6 +123,6 @@ class SharesTest {
     }
 
     private static List<JobModel> models(List<JobSpec> jobs) {
-        return jobs.stream().map(JobModel::of).toList();
+        return jobs.stream().map(JobReader::read).toList();
     }
 }

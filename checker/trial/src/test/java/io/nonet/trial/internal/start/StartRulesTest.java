@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.start;
 
+import io.nonet.jobs.internal.relay.DialerSockets;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.jobs.internal.health.StartBlocker;

@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.store;
 
+import io.nonet.jobs.internal.model.JobReader;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -7,7 +8,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.nonet.jobs.internal.health.TaskProcesses;
-import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.testing.TestingJob;
 import io.nonet.support.internal.Resources;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.condition.OS;
 /** With the real script, on processes of this computer. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "the script of the nodes reads /proc")
 class ListeningPortsTest {
-    private static final List<TaskBlock> BLOCKS = JobModel.of(
+    private static final List<TaskBlock> BLOCKS = JobReader.read(
                     TestingJob.job("{'Name':'g','Tasks':[{'Name':'db','Driver':'raw_exec'}]}"))
             .groups()
             .get(0)

@@ -1,9 +1,9 @@
 package io.nonet.trial.internal.store;
 
+import io.nonet.jobs.internal.model.JobReader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.testing.TestingJob;
 import java.io.IOException;
@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class RunningTaskTest {
     private static final JsonMapper JSON = new JsonMapper();
     private static final List<TaskBlock> BLOCKS =
-            JobModel.of(TestingJob.job("""
+            JobReader.read(TestingJob.job("""
             {'Name':'g','Tasks':[{'Name':'db','Driver':'exec',
             'Config':{'command':'redis-server','args':['--requirepass','${RENDERED}']},
             'Env':{'RENDERED':'overridden','PLAIN':'${NOMAD_TASK_DIR}/x'},

@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.verdict;
 
+import io.nonet.jobs.internal.model.JobReader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.nomad.Allocation;
@@ -11,7 +12,7 @@ import io.nonet.observe.Observation.RoundRecorded;
 import io.nonet.observe.Redaction;
 import io.nonet.observe.Verdict;
 import io.nonet.scenarios.workload.Answered;
-import io.nonet.scenarios.workload.Substitutes;
+import io.nonet.jobs.internal.prepare.Substitutes;
 import io.nonet.trial.internal.round.DiskRecord;
 import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Group;
@@ -131,7 +132,7 @@ class RoundJudgeTest {
 
     /** A drain in which each tier looks up the next. The last is single, and down from 9 s to 11 s. One request to the first fails. */
     private static RoundRecord chain(int depth, int failedAt) {
-        JobModel job = JobModel.of(TestingJob.job(IntStream.rangeClosed(0, depth)
+        JobModel job = JobReader.read(TestingJob.job(IntStream.rangeClosed(0, depth)
                 .mapToObj(i -> """
                         {'Name':'tier%1$d',
                          'Services':[{'Name':'tier%1$d','PortLabel':'http','Tags':['%3$s'],

@@ -1,0 +1,20 @@
+package io.nonet.jobs.internal.running;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+class LongestGapTest {
+    @Test
+    void countsTheTimeBeforeTheFirstMomentAndAddsNothingUp() {
+        LongestGap gap = new LongestGap(Duration.ofSeconds(5).toNanos());
+        assertThat(gap.longest()).isZero();
+
+        gap.add(Duration.ofSeconds(9).toNanos());
+        gap.add(Duration.ofSeconds(11).toNanos());
+        gap.add(Duration.ofSeconds(12).toNanos());
+
+        assertThat(gap.longest()).isEqualTo(Duration.ofSeconds(4));
+    }
+}
