@@ -31,17 +31,26 @@
     <modules>
         <module>bom</module>
         <module>topology</module>
-        <module>extras/agent-files</module>
         <module>harness-core</module>
         <module>chaos</module>
         <module>cloud-adapter-do</module>
         <module>reports</module>
         <module>jobs</module>
         <module>scenarios</module>
+        <module>examples</module>
+        <module>cli/commands</module>
+        <module>cli</module>
+
+        <module>extras/agent-files</module>
+        <module>extras/procedures</module>
+        <module>extras/drills</module>
+        <module>extras/histories</module>
+        <module>extras/export</module>
+
         <module>checker/trial</module>
         <module>checker/pipeline</module>
-        <module>examples</module>
-        <module>cli</module>
+        <module>checker/commands</module>
+
         <module>dev/bench</module>
         <module>dev/cluster-tests</module>
     </modules>
@@ -228,6 +237,54 @@
             <dependency>
                 <groupId>io.nonet</groupId>
                 <artifactId>nonet-agent-files</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.nonet</groupId>
+                <artifactId>nonet-procedures</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.nonet</groupId>
+                <artifactId>nonet-drills</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.nonet</groupId>
+                <artifactId>nonet-commands</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.nonet</groupId>
+                <artifactId>nonet-checker-commands</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.nonet</groupId>
+                <artifactId>nonet-histories</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.nonet</groupId>
+                <artifactId>nonet-export</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.nonet</groupId>
+                <artifactId>nonet-commands</artifactId>
+                <type>test-jar</type>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.nonet</groupId>
+                <artifactId>nonet-export</artifactId>
+                <type>test-jar</type>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.nonet</groupId>
+                <artifactId>nonet-histories</artifactId>
+                <type>test-jar</type>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

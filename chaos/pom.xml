@@ -19,6 +19,12 @@
             <groupId>io.nonet</groupId>
             <artifactId>nonet-harness-core</artifactId>
         </dependency>
+        <!-- For NodeChanges, and the operator's rotations and recovery. They are found as services. -->
+        <dependency>
+            <groupId>io.nonet</groupId>
+            <artifactId>nonet-procedures</artifactId>
+            <scope>runtime</scope>
+        </dependency>
         <dependency>
             <groupId>com.fasterxml.jackson.core</groupId>
             <artifactId>jackson-annotations</artifactId>
@@ -38,10 +44,6 @@
         <dependency>
             <groupId>com.fasterxml.jackson.datatype</groupId>
             <artifactId>jackson-datatype-jdk8</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>us.bpsm</groupId>
-            <artifactId>edn-java</artifactId>
         </dependency>
         <dependency>
             <groupId>org.slf4j</groupId>

@@ -34,6 +34,16 @@
             <scope>runtime</scope>
         </dependency>
         <dependency>
+            <groupId>io.nonet</groupId>
+            <artifactId>nonet-agent-files</artifactId>
+            <scope>runtime</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.nonet</groupId>
+            <artifactId>nonet-procedures</artifactId>
+            <scope>runtime</scope>
+        </dependency>
+        <dependency>
             <groupId>com.fasterxml.jackson.core</groupId>
             <artifactId>jackson-core</artifactId>
         </dependency>

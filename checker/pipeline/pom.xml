@@ -26,10 +26,6 @@
         </dependency>
         <dependency>
             <groupId>io.nonet</groupId>
-            <artifactId>nonet-chaos</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>io.nonet</groupId>
             <artifactId>nonet-reports</artifactId>
         </dependency>
         <dependency>
@@ -45,8 +41,8 @@
             <artifactId>nonet-agent-files</artifactId>
         </dependency>
         <dependency>
-            <groupId>org.awaitility</groupId>
-            <artifactId>awaitility</artifactId>
+            <groupId>io.nonet</groupId>
+            <artifactId>nonet-commands</artifactId>
         </dependency>
         <dependency>
             <groupId>com.fasterxml.jackson.core</groupId>

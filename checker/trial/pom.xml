@@ -33,6 +33,10 @@
             <artifactId>nonet-jobs</artifactId>
         </dependency>
         <dependency>
+            <groupId>io.nonet</groupId>
+            <artifactId>nonet-agent-files</artifactId>
+        </dependency>
+        <dependency>
             <groupId>com.fasterxml.jackson.core</groupId>
             <artifactId>jackson-core</artifactId>
         </dependency>
@@ -163,6 +167,7 @@
                             <includes>
                                 <include>io/nonet/trial/testing/**</include>
                                 <include>**/SavedRounds*</include>
+                                <include>**/TestingBaseline*</include>
                                 <include>io/nonet/scenarios/trial/**</include>
                                 <include>jobs/**</include>
                             </includes>

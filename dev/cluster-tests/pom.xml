@@ -92,6 +92,28 @@
                 </exclusion>
             </exclusions>
         </dependency>
+        <dependency>
+            <groupId>io.nonet</groupId>
+            <artifactId>nonet-drills</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.nonet</groupId>
+            <artifactId>nonet-histories</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.nonet</groupId>
+            <artifactId>nonet-histories</artifactId>
+            <type>test-jar</type>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.nonet</groupId>
+            <artifactId>nonet-commands</artifactId>
+            <type>test-jar</type>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 
     <build>
@@ -165,7 +187,7 @@
                             <target>
                                 <apply executable="${project.basedir}/skipped" parallel="true" type="dir" failonerror="true" taskname="nonet">
                                     <arg value="${clusterReports}" />
-                                    <dirset dir="${maven.multiModuleProjectDirectory}" includes="*/target/surefire-reports" />
+                                    <dirset dir="${maven.multiModuleProjectDirectory}" includes="*/target/surefire-reports,*/*/target/surefire-reports" />
                                 </apply>
                             </target>
                         </configuration>
@@ -179,6 +201,8 @@
                     <skip>${skipLanes}</skip>
                     <dependenciesToScan>
                         <dependency>io.nonet:nonet-scenarios</dependency>
+                        <dependency>io.nonet:nonet-drills</dependency>
+                        <dependency>io.nonet:nonet-histories</dependency>
                         <dependency>io.nonet:nonet-trial:test-jar</dependency>
                         <dependency>io.nonet:nonet-cloud-adapter-do:test-jar</dependency>
                         <dependency>io.nonet:nonet-cli:test-jar</dependency>

@@ -3,7 +3,7 @@
 @import io.nonet.reports.internal.html.Page.Assets
 @import io.nonet.reports.internal.html.Survival
 @import io.nonet.reports.model.RequestStats.Counts
-@import io.nonet.reports.model.Narrative
+@import io.nonet.reports.summary.internal.Narrative
 @import io.nonet.reports.model.internal.RehearsalSummary
 @import io.nonet.reports.model.RunReport
 @import io.nonet.reports.model.RunReport.BoundedMeasurement
@@ -16,7 +16,7 @@
 !{var end = run.endNanos();}
 !{var narrative = Narrative.ofPage(run);}
 !{var failures = Survival.otherFailures(run);}
-!{var rehearsal = RehearsalSummary.of(run);}
+!{var rehearsal = Narrative.rehearsal(run);}
 !{var verdictWords = rehearsal.map(RehearsalSummary::result).orElse(run.ending().word());}
 !{var taskFiles = run.taskFiles();}
 <!DOCTYPE html>

@@ -48,8 +48,8 @@ String awaitHealed();
 void requireMetTraffic();
 
 /**
-     * Waits until the cluster is {@linkplain io.nonet.cluster.internal.ReadinessCheck ready} again, including the votes of all servers. Use it when no
-     * other fault is active. The result is recorded as a check. If the cluster does not {@linkplain io.nonet.cluster.internal.ReadinessCheck#heal heal by
+     * Waits until the cluster is {@linkplain io.nonet.cluster.internal.running.ReadinessCheck ready} again, including the votes of all servers. Use it when no
+     * other fault is active. The result is recorded as a check. If the cluster does not {@linkplain io.nonet.cluster.internal.running.ReadinessCheck#heal heal by
      * itself} and a repair by Nonet makes it ready, the run has a warning instead.
      *
      * @return how long it took

@@ -1,8 +1,8 @@
 package io.nonet.cli;
 
+import io.nonet.export.internal.ParserSource;
 import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cli.internal.command.Terminal;
-import io.nonet.cli.internal.export.Calls;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Map;
@@ -13,7 +13,7 @@ final class CommandParsers {
     private CommandParsers() {}
 
     /** Its commands are only parsed, so they have no terminal and no engine. */
-    public static final class Service implements Calls.Parsers {
+    public static final class Service implements ParserSource {
         @Override
         public CommandLine of(String name) {
             CliContext none = new CliContext(

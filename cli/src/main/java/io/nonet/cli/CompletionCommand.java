@@ -1,5 +1,7 @@
 package io.nonet.cli;
 
+import io.nonet.cli.internal.command.CliContext;
+import java.util.function.Function;
 import io.nonet.cli.internal.command.CliCommand;
 import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.cli.internal.command.HumanText;
@@ -23,6 +25,9 @@ import picocli.CommandLine.Parameters;
             "  ./nonet completion fish >~/.config/fish/completions/nonet.fish"
         })
 final class CompletionCommand extends CliCommand {
+private final Function<CliContext, CommandLine> parserOfAll;
+
+
     private static final String SEEN = "__fish_seen_subcommand_from ";
 
     /** Bash ends a word at a colon, so the generated function does not see {@code leader:consul} as one. */
@@ -47,9 +52,11 @@ final class CompletionCommand extends CliCommand {
     @Parameters(paramLabel = "SHELL", description = "bash, zsh or fish.")
     private Kind shell = Kind.BASH;
 
-    @Override
+    CompletionCommand(Function<CliContext, CommandLine> parserOfAll) { this.parserOfAll = parserOfAll; }
+
+@Override
     public Integer call() {
-        CommandLine all = new Main(context, false).parserOfAll();
+        CommandLine all = parserOfAll.apply(context);
         if (shell == Kind.FISH) {
             StringBuilder script = new StringBuilder("complete -c nonet -f");
             addFish(script, "", all);

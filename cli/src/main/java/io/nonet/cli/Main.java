@@ -1,5 +1,6 @@
 package io.nonet.cli;
 
+import io.nonet.cli.internal.trial.StartedJobs;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cli.internal.command.CliCommand;
@@ -29,11 +30,11 @@ import io.nonet.cli.internal.operate.SnapshotCommand;
 import io.nonet.cli.internal.operate.UpgradeCommand;
 import io.nonet.cli.internal.record.CommandRecorder;
 import io.nonet.cli.internal.test.BugCommand;
-import io.nonet.cli.internal.test.JudgeCommand;
+import io.nonet.histories.internal.command.JudgeCommand;
 import io.nonet.cli.internal.test.ReportCommand;
 import io.nonet.cli.internal.test.ScenarioCommand;
-import io.nonet.cli.internal.test.SelftestCommand;
-import io.nonet.cli.internal.test.TortureCommand;
+import io.nonet.cli.internal.selftest.SelftestCommand;
+import io.nonet.histories.internal.command.TortureCommand;
 import io.nonet.cli.internal.trial.InitCommand;
 import io.nonet.cli.internal.trial.RehearseCommand;
 import io.nonet.cli.internal.trial.TryCommand;
@@ -87,7 +88,7 @@ import picocli.CommandLine.Spec;
             "3 unsupported environment (the message says what to do), 64 invalid usage, 70 internal error,",
             "130 interrupted."
         })
-public final class Main implements Callable<Integer> {
+final class Main implements Callable<Integer> {
     /** Picocli refuses less. */
     private static final int NARROWEST_HELP = 55;
 
@@ -98,7 +99,7 @@ public final class Main implements Callable<Integer> {
     private static final Map<String, Supplier<CliCommand>> COMMANDS = new LinkedHashMap<>();
 
     static {
-        COMMANDS.put("up", UpCommand::new);
+        COMMANDS.put("up", () -> new UpCommand(new StartedJobs()));
         COMMANDS.put("status", StatusCommand::new);
         COMMANDS.put("list", ListCommand::new);
         COMMANDS.put("env", EnvCommand::new);
@@ -143,10 +144,10 @@ public final class Main implements Callable<Integer> {
         COMMANDS.put("doctor", DoctorCommand::new);
         COMMANDS.put("selftest", SelftestCommand::new);
         COMMANDS.put("versions", VersionsCommand::new);
-        COMMANDS.put("completion", CompletionCommand::new);
+        COMMANDS.put("completion", () -> new CompletionCommand(Main::parserIn));
         COMMANDS.put("build-images", BuildImagesCommand::new);
         COMMANDS.put("hold-ways", HoldTunnelsCommand::new);
-        COMMANDS.put("warm-up", WarmUpCommand::new);
+        COMMANDS.put("warm-up", () -> new WarmUpCommand(Main::parserIn));
     }
 
     @Spec
@@ -222,7 +223,7 @@ public final class Main implements Callable<Integer> {
         CommandLine line = parserOf(
                 name,
                 command -> context.onConnect((found, cluster) ->
-                        recorder.connected(found, cluster, command.chosen().inputs())));
+                        recorder.connected(found, cluster, cluster.provisioner(), cluster.directory(), cluster.machines(), command.chosen().inputs())));
         line.setExecutionStrategy(parsed -> executeAndCatchUp(name, parsed));
         return line.setExecutionExceptionHandler((failure, command, parsed) -> {
             recorder.failed(failure);
@@ -304,4 +305,6 @@ public final class Main implements Callable<Integer> {
                 .setParameterExceptionHandler(errors)
                 .setExecutionExceptionHandler(errors);
     }
+
+private static CommandLine parserIn(CliContext context) { return new Main(context, false).parserOfAll(); }
 }

@@ -1,5 +1,7 @@
 package io.nonet.cli;
 
+import picocli.CommandLine;
+import java.util.function.Function;
 import io.nonet.cli.internal.command.CliCommand;
 import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cli.internal.command.ExitCode;
@@ -10,7 +12,7 @@ import io.nonet.cluster.Keep;
 import io.nonet.docker.internal.DockerProvisioner;
 import io.nonet.topology.Driver;
 import io.nonet.topology.Topology;
-import io.nonet.trial.internal.git.TemporaryFolder;
+import io.nonet.cluster.internal.TemporaryFolder;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -30,15 +32,20 @@ import picocli.CommandLine.Help.Ansi;
         hidden = true,
         description = "Runs the other commands, to record their classes for the class archive.")
 final class WarmUpCommand extends CliCommand {
+private final Function<CliContext, CommandLine> parserOfAll;
+
+
     private static final Duration LIFETIME = Duration.ofMinutes(10);
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
-    @Override
+    WarmUpCommand(Function<CliContext, CommandLine> parserOfAll) { this.parserOfAll = parserOfAll; }
+
+@Override
     public Integer call() {
         try {
-            Main program = new Main(context, false);
-            program.parserOfAll().getSubcommands().values().forEach(command -> command.getUsageMessage(Ansi.OFF));
-            program.parserOf("up").parseArgs("--keep", "never", "--wait", "1m");
+            CommandLine all = parserOfAll.apply(context);
+            all.getSubcommands().values().forEach(command -> command.getUsageMessage(Ansi.OFF));
+            all.parseArgs("up", "--keep", "never", "--wait", "1m");
             launch();
         } catch (IOException | RuntimeException | LinkageError e) {
             terminal.say("nonet: warm-up skips a step: " + e);
@@ -66,7 +73,7 @@ final class WarmUpCommand extends CliCommand {
             ClusterStatus.of(inFolder, topology.name());
         } finally {
             try (folder) {
-                inFolder.launcher(engine).destroy(topology.name());
+                inFolder.clusters(engine).destroy(topology.name());
             }
         }
     }

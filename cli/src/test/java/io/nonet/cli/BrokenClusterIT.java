@@ -1,6 +1,6 @@
 package io.nonet.cli;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -11,7 +11,6 @@ import io.nonet.chaos.internal.fault.FaultInjector;
 import io.nonet.chaos.link.internal.LinkControl;
 import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cli.internal.command.ExitCode;
-import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.docker.internal.DockerProvisioner;
@@ -48,7 +47,7 @@ class BrokenClusterIT {
     @TempDir
     private static Path folder;
 
-    private final Cluster cluster = context(TestingTerminal.plain()).attach(NAME);
+    private final RunningCluster cluster = context(TestingTerminal.plain()).attach(NAME);
 
     @BeforeAll
     static void launch() throws IOException {
@@ -64,12 +63,12 @@ class BrokenClusterIT {
     @BeforeEach
     void heal() {
         nonet(ExitCode.OK, "heal");
-        RunningCluster.of(cluster).readiness().check().recover(LIMIT.multipliedBy(3));
+        cluster.readiness().check().recover(LIMIT.multipliedBy(3));
     }
 
     @Test
     void linkFaultsOutliveToxiproxyAndTheMachine() {
-        Machine machine = RunningCluster.of(cluster).machines().of("node-2");
+        Machine machine = cluster.machines().of("node-2");
         nonet(ExitCode.OK, "partition node-2 / node-0");
         nonet(ExitCode.OK, "partition node-2 / node-1 --mode refuse");
 
@@ -80,7 +79,7 @@ class BrokenClusterIT {
                         "sh",
                         "-c",
                         PROBE_DURING_RESTARTS,
-                        RunningCluster.of(cluster).machines().of("node-0").address()));
+                        cluster.machines().of("node-0").address()));
         assertThat(probes).contains(" silent ").doesNotContain(" data ");
         await().atMost(LIMIT).until(new FaultInjector(cluster)::adrift, List::isEmpty);
 
@@ -96,7 +95,7 @@ class BrokenClusterIT {
     private void restartByHand(Machine machine) {
         machine.powerOff();
         machine.powerOn();
-        await().atMost(LIMIT).until(() -> RunningCluster.of(cluster).systems().consul().answers(machine.node()));
+        await().atMost(LIMIT).until(() -> cluster.systems().consul().answers(machine.node()));
     }
 
     @Test
@@ -107,7 +106,7 @@ class BrokenClusterIT {
                         .filteredOn(problem -> problem.asText().contains("no quorum"))
                         .hasSize(2));
 
-        new LinkControl(cluster).force(Map.of());
+        new LinkControl(cluster, cluster.machines()).force(Map.of());
 
         JsonNode status = status();
         assertThat(status.path("warnings")).hasSize(1);
@@ -116,16 +115,16 @@ class BrokenClusterIT {
 
     @Test
     void twoRunningServersHaveNoQuorumIfOneHasNoVote() {
-        RunningCluster.of(cluster).machines().of("node-2").services().killAndKeepDown(Service.CONSUL);
+        cluster.machines().of("node-2").services().killAndKeepDown(Service.CONSUL);
         await().atMost(LIMIT)
-                .until(() -> RunningCluster.of(cluster).quorums().votes(RunningCluster.of(cluster).systems().consul()).voters().size() == 2);
+                .until(() -> cluster.quorums().votes(cluster.systems().consul()).voters().size() == 2);
         nonet(ExitCode.OK, "kill node-1 machine");
         await().atMost(LIMIT)
-                .until(() -> RunningCluster.of(cluster).quorums().votes(RunningCluster.of(cluster).systems().consul()).lostQuorum().isPresent());
-        RunningCluster.of(cluster).machines().of("node-2").services().start(Service.CONSUL);
+                .until(() -> cluster.quorums().votes(cluster.systems().consul()).lostQuorum().isPresent());
+        cluster.machines().of("node-2").services().start(Service.CONSUL);
         await().atMost(LIMIT)
                 .until(() ->
-                        RunningCluster.of(cluster).systems().consul().answers(cluster.topology().node("node-2")));
+                        cluster.systems().consul().answers(cluster.topology().node("node-2")));
 
         JsonNode status = status();
 
@@ -153,7 +152,7 @@ class BrokenClusterIT {
     void envAvoidsFrozenServersAndAPowerCutEndsTheirFault() {
         nonet(ExitCode.OK, "pause node-0,node-1 consul");
         assertThat(nonet(ExitCode.OK, "env").printed())
-                .contains(RunningCluster.of(cluster).machines().of("node-2").consul().toString());
+                .contains(cluster.machines().of("node-2").consul().toString());
 
         nonet(ExitCode.OK, "kill node-0 machine");
         assertThat(Chaos.on(cluster).active())
@@ -161,19 +160,19 @@ class BrokenClusterIT {
                 .containsExactly("pause node-1/consul", "machine-down node-0");
 
         nonet(ExitCode.OK, "heal --wait");
-        assertThat(RunningCluster.of(cluster).readiness().check().halted()).isEmpty();
+        assertThat(cluster.readiness().check().halted()).isEmpty();
     }
 
     @Test
     void withoutRepairOnlyFaultsAreHealed() {
         nonet(ExitCode.OK, "kill node-1 consul");
-        RunningCluster.of(cluster).machines().of("node-2").services().killAndKeepDown(Service.NOMAD);
+        cluster.machines().of("node-2").services().killAndKeepDown(Service.NOMAD);
 
         assertThat(nonet(ExitCode.FAILED, "heal --wait --no-repair").said()).contains("node-2/nomad");
-        assertThat(RunningCluster.of(cluster).readiness().check().halted()).containsExactly("node-2/nomad is down");
+        assertThat(cluster.readiness().check().halted()).containsExactly("node-2/nomad is down");
 
         assertThat(nonet(ExitCode.OK, "heal").said()).contains("node-2/nomad", "--no-repair");
-        assertThat(RunningCluster.of(cluster).readiness().check().halted()).isEmpty();
+        assertThat(cluster.readiness().check().halted()).isEmpty();
     }
 
     private static JsonNode status() {

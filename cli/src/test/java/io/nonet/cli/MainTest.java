@@ -1,5 +1,6 @@
 package io.nonet.cli;
 
+import io.nonet.cli.internal.use.HoldTunnelsCommand;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -387,4 +388,11 @@ class MainTest {
         assertThat(run("scenario")).isEqualTo(ExitCode.USAGE);
         assertThat(terminal.said()).contains("expected list or run");
     }
+
+
+    @Test
+    void mainClassIsRight() {
+        assertThat(HoldTunnelsCommand.MAIN_CLASS).isEqualTo(Main.class.getName());
+    }
+
 }

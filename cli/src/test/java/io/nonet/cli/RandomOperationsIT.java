@@ -1,6 +1,6 @@
 package io.nonet.cli;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -9,7 +9,6 @@ import io.nonet.chaos.internal.schedule.SeededRandom;
 import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.cli.internal.command.Terminal;
-import io.nonet.cluster.Cluster;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
@@ -127,9 +126,9 @@ class RandomOperationsIT {
 
     /** Whether nothing is there that could justify a refusal. */
     private boolean isWhole() {
-        Cluster cluster = cluster();
-        return RunningCluster.of(cluster).directory().activeFaults().isEmpty()
-                && RunningCluster.of(cluster).operations().unfinished().isEmpty();
+        RunningCluster cluster = cluster();
+        return cluster.directory().activeFaults().isEmpty()
+                && cluster.operations().unfinished().isEmpty();
     }
 
     /** Sends SIGKILL this long after the operation has begun to change the cluster. */
@@ -207,7 +206,7 @@ class RandomOperationsIT {
         return nodes.stream().map(NodeSpec::name).toList();
     }
 
-    private Cluster cluster() {
+    private RunningCluster cluster() {
         return context.open(name);
     }
 

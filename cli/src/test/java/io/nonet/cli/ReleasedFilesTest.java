@@ -1,6 +1,6 @@
 package io.nonet.cli;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import static io.nonet.cli.ReleasedJson.requireKept;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
@@ -13,16 +13,15 @@ import io.nonet.chaos.Fault;
 import io.nonet.chaos.MachineFault;
 import io.nonet.chaos.NetworkFault;
 import io.nonet.chaos.ProcessFault;
-import io.nonet.chaos.internal.history.Histories;
-import io.nonet.chaos.internal.history.History;
-import io.nonet.chaos.internal.history.Model;
-import io.nonet.chaos.internal.history.Operation;
+import io.nonet.histories.internal.history.Histories;
+import io.nonet.histories.internal.history.History;
+import io.nonet.histories.internal.history.Model;
+import io.nonet.histories.internal.history.Operation;
 import io.nonet.chaos.internal.schedule.Schedule;
 import io.nonet.chaos.internal.schedule.ScheduleFile;
 import io.nonet.chaos.link.Effect;
 import io.nonet.chaos.link.Partition;
 import io.nonet.chaos.link.Scope;
-import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.Lease;
 import io.nonet.cluster.internal.Owner;
@@ -276,11 +275,11 @@ class ReleasedFilesTest {
 
     @Test
     void worksWithAClusterOfAnEarlierRelease() throws IOException {
-        Cluster cluster = StandingCluster.of(folder, node -> new TestingMachine(node, "10.83.7.10", 1000, true));
-        Path own = RunningCluster.of(cluster).directory().path();
+        RunningCluster cluster = StandingCluster.of(folder, node -> new TestingMachine(node, "10.83.7.10", 1000, true));
+        Path own = cluster.directory().path();
         copy(ReleasedLines.FOLDER.resolve("cluster"), own);
 
-        assertThat(RunningCluster.of(cluster).directory().read().operator().certificatePem())
+        assertThat(cluster.directory().read().operator().certificatePem())
                 .isEqualTo(released("cluster/operator.pem"));
         assertThat(Chaos.on(cluster).active()).extracting(ActiveFault::fault).isEqualTo(FAULTS);
         assertThat(Chaos.on(cluster).active().get(0))

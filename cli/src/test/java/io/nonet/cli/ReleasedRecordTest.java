@@ -1,9 +1,9 @@
 package io.nonet.cli;
 
+import io.nonet.cli.internal.record.Exporter;
 import io.nonet.topology.profiles.internal.AgentProfiles;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.cli.internal.export.Export;
 import io.nonet.cluster.internal.LaunchedTopology;
 import io.nonet.cluster.internal.TopologyText;
 import io.nonet.observe.internal.KeptRun;
@@ -40,7 +40,7 @@ class ReleasedRecordTest {
 
     @Test
     void replaysARecordWithItsFilesSecretsAndExitCodes() {
-        assertThat(Export.script(RUN).text())
+        assertThat(Exporter.installed().script(RUN).text())
                 .containsSubsequence(
                         "leave_on_interrupt = true",
                         "greeting.txt 'hello",

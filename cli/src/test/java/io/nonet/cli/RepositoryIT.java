@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.nonet.cli.internal.command.ExitCode;
-import io.nonet.pipeline.internal.host.InputFile;
+import io.nonet.cli.internal.host.InputFile;
 import io.nonet.trial.internal.git.Git;
 import java.io.IOException;
 import java.nio.file.Files;

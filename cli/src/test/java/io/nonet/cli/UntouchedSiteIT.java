@@ -1,6 +1,6 @@
 package io.nonet.cli;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.jobs.internal.running.TrafficSender;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -413,10 +413,10 @@ class UntouchedSiteIT {
     @TestMethodOrder(MethodOrderer.MethodName.class)
     static class Failing {
         @Test
-        void callsHostsOutside(Cluster cluster) {
+        void callsHostsOutside(RunningCluster cluster) {
             List<String> server = List.of("perl", "-e", TestingSite.SERVER, "0.0.0.0:" + TestingSite.PORT);
             try (SideContainer neighbour =
-                    SideContainer.start(cluster, "neighbour", List.of(), server, TestingSite.PORT)) {
+                    SideContainer.start(cluster, cluster.provisioner(), cluster.machines(), "neighbour", List.of(), server, TestingSite.PORT)) {
                 String script = "curl -m5 " + neighbour.networkName() + ":" + TestingSite.PORT + "; " + post();
                 RunningJob.run(
                                 cluster,
@@ -428,9 +428,9 @@ class UntouchedSiteIT {
         }
 
         @Test
-        void failsForAServiceOutside(Cluster cluster) {
+        void failsForAServiceOutside(RunningCluster cluster) {
             String[] site = production.endpoint().split(":", -1);
-            RunningCluster.of(cluster).machines().all()
+            cluster.machines().all()
                     .get(0)
                     .exec(
                             LIMIT,
@@ -441,7 +441,7 @@ class UntouchedSiteIT {
                                     "-name=billing",
                                     "-address=" + site[0],
                                     "-port=" + site[1]));
-            try (ServiceTraffic traffic = TrafficSender.discovering(cluster, "billing")) {
+            try (ServiceTraffic traffic = TrafficSender.discovering(cluster, cluster.machines(), "billing")) {
                 await().until(() -> !traffic.requests().isEmpty());
                 assertThat(traffic.failures()).isEmpty();
             }

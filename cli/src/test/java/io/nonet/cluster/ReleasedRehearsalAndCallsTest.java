@@ -1,6 +1,7 @@
 package io.nonet.cluster;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cli.internal.record.Exporter;
+import io.nonet.cluster.internal.running.RunningCluster;
 import static io.nonet.cli.ReleasedJson.requireKept;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,7 +11,6 @@ import io.nonet.chaos.Chaos;
 import io.nonet.chaos.ProcessFault;
 import io.nonet.cli.TestingJavac;
 import io.nonet.cli.TestingMachine;
-import io.nonet.cli.internal.export.Export;
 import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.LaunchedTopology;
 import io.nonet.cluster.internal.TopologyText;
@@ -87,7 +87,7 @@ class ReleasedRehearsalAndCallsTest {
     @Test
     void everyRecordedCallBecomesJavaThatCompiles() throws IOException {
         Path file = folder.resolve("IncidentTest.java");
-        String test = Export.test(RECORD.resolve("run.json"), file).text();
+        String test = Exporter.installed().test(RECORD.resolve("run.json"), file).text();
 
         assertThat(test)
                 .containsSubsequence(
@@ -124,13 +124,13 @@ class ReleasedRehearsalAndCallsTest {
         Path test = folder.resolve("IncidentTest.java");
 
         assertThat(changed).isPositive();
-        assertThat(Export.test(record.resolve("run.json"), test).text())
-                .isEqualTo(Export.test(RECORD.resolve("run.json"), test).text());
+        assertThat(Exporter.installed().test(record.resolve("run.json"), test).text())
+                .isEqualTo(Exporter.installed().test(RECORD.resolve("run.json"), test).text());
     }
 
     @Test
     void everyRecordedCommandBecomesAStepOfTheScript() {
-        assertThat(Export.script(RECORD.resolve("run.json")).text())
+        assertThat(Exporter.installed().script(RECORD.resolve("run.json")).text())
                 .containsSubsequence(
                         "greeting.txt 'hello",
                         "step 1 0 cp ",
@@ -160,8 +160,8 @@ class ReleasedRehearsalAndCallsTest {
 
     @Test
     void readsAndRemovesTheFolderOfTheCluster() throws IOException {
-        Cluster cluster = StandingCluster.of(folder, node -> new TestingMachine(node, "10.83.7.10", 1000, false));
-        ClusterDirectory directory = RunningCluster.of(cluster).directory();
+        RunningCluster cluster = StandingCluster.of(folder, node -> new TestingMachine(node, "10.83.7.10", 1000, false));
+        ClusterDirectory directory = cluster.directory();
         Path sample = SAMPLES.resolve("cluster");
         try (Stream<Path> files = Files.walk(sample)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {

@@ -19,10 +19,8 @@ public abstract sealed class ClientException extends RuntimeException
     }
 
     /** For the record of a request: the answer's status, {@code timeout}, {@code refused} or {@code connection}. */
-    public final String inOneWord() {
-        if (this instanceof ApiException answer) {
-            return Integer.toString(answer.status());
-        }
+    public String inOneWord() {
+        
         if (getCause() instanceof InterruptedIOException) {
             return "timeout";
         }

@@ -1,14 +1,14 @@
 package io.nonet.junit;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.ClusterLauncher;
+import io.nonet.cluster.internal.launch.ExistingClusters;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.internal.Owner;
 import io.nonet.cluster.internal.ProvisionedCluster;
 import io.nonet.cluster.internal.SoleUse;
-import io.nonet.junit.StateNotRestoredException;
 import io.nonet.junit.internal.ClusterRequest;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Timeline;
@@ -33,7 +33,7 @@ final class AttachedCluster extends ReusedCluster {
     private static final long TEST_STOP_SECONDS = 30;
 
     final String name;
-    private final Supplier<ClusterLauncher> launcher;
+    private final Supplier<ExistingClusters> clusters;
     private final Runnable requireNotStopping;
     private final Clock clock;
     /** Whether it is the user's own, and was saved. One that a command has launched for this run is removed instead. */
@@ -55,19 +55,19 @@ final class AttachedCluster extends ReusedCluster {
     /** Null until the first test uses the cluster. */
     private volatile @Nullable SoleUse lock;
 
-    AttachedCluster(String name, Supplier<ClusterLauncher> launcher, Runnable requireNotStopping, Clock clock) {
-        this.launcher = launcher;
+    AttachedCluster(String name, Supplier<ExistingClusters> clusters, Runnable requireNotStopping, Clock clock) {
+        this.clusters = clusters;
         this.requireNotStopping = requireNotStopping;
         this.clock = clock;
         this.name = name;
     }
 
     @Override
-    Cluster prepare(ClusterRequest request, TestRun run) {
+    RunningCluster prepare(ClusterRequest request, TestRun run) {
         requireNotStopping.run();
         userThread = Thread.currentThread();
-        ProvisionedCluster found = launcher.get().find(name);
-        Cluster cluster = launcher.get().attach(found, run.timeline());
+        ProvisionedCluster found = clusters.get().find(name);
+        RunningCluster cluster = clusters.get().attach(found, run.timeline());
         // Its logs may still have the secrets of earlier tests.
         latest.ifPresent(earlier -> run.timeline().keepSecretsOf(earlier.timeline()));
         latest = Optional.of(run);
@@ -76,10 +76,10 @@ final class AttachedCluster extends ReusedCluster {
                 .isPresent();
         request.requireFit("this test", cluster.topology());
         if (lock == null) {
-            lock = SoleUse.begin(RunningCluster.of(cluster).directory());
+            lock = SoleUse.begin(cluster.directory());
         }
         healFaultsOfTests(run.timeline());
-        Optional<String> faults = activeFaults(cluster);
+        Optional<String> faults = activeFaults(cluster.directory());
         faults.ifPresent(warning -> {
             LOG.warn("{}", warning);
             run.timeline().record(Observation.Step.warning(warning));
@@ -99,18 +99,18 @@ final class AttachedCluster extends ReusedCluster {
             throw new EnvironmentUnusableException(
                     e.getMessage() + "\n" + faults.get(), "Heal them, and run the tests again.", e);
         }
-        ownFaults = Optional.of(RunningCluster.of(cluster).directory().activeFaults());
+        ownFaults = Optional.of(cluster.directory().activeFaults());
         return cluster;
     }
 
     /** Until the first reset has ended, the tasks are the user's. */
-    private ClusterReset reset(Cluster cluster) {
+    private ClusterReset reset(RunningCluster cluster) {
         return ownFaults.isEmpty() ? new ClusterReset(cluster) : new ClusterReset(cluster, Optional.empty());
     }
 
     private void healFaultsOfTests(Timeline next) {
         ownFaults.ifPresent(own ->
-                new FaultsOfTests(launcher.get().attach(name, Timeline.start(clock)), own).heal(next));
+                new FaultsOfTests(clusters.get().attach(name, Timeline.start(clock)), own).heal(next));
     }
 
     /** Restores the store as it is now, if a session has ended since the last reset. */
@@ -131,8 +131,8 @@ final class AttachedCluster extends ReusedCluster {
     }
 
     /** A warning if the cluster has faults: a reset heals only those of tests, and this cluster cannot be replaced. */
-    private Optional<String> activeFaults(Cluster cluster) {
-        List<String> faults = RunningCluster.of(cluster).directory().activeFaults();
+    private Optional<String> activeFaults(ClusterDirectory directory) {
+        List<String> faults = directory.activeFaults();
         return faults.isEmpty()
                 ? Optional.empty()
                 : Optional.of("Cluster " + name + " has active faults: " + String.join(", ", faults)
@@ -182,8 +182,8 @@ final class AttachedCluster extends ReusedCluster {
         }
         try {
             healFaultsOfTests(Timeline.start(clock));
-            Cluster cluster = launcher.get().attach(name, Timeline.start(clock));
-            activeFaults(cluster).ifPresent(warning -> LOG.warn("{}", warning));
+            RunningCluster cluster = clusters.get().attach(name, Timeline.start(clock));
+            activeFaults(cluster.directory()).ifPresent(warning -> LOG.warn("{}", warning));
             reset(cluster).run();
         } catch (RuntimeException e) {
             LOG.warn("The state of cluster {} was not restored: {}", name, e.getMessage());

@@ -1,18 +1,17 @@
 package io.nonet.junit;
 
 import io.nonet.junit.internal.FailureWords;
-import io.nonet.cluster.internal.ClusterSnapshots;
-import io.nonet.cluster.internal.VaultStorage;
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.snapshot.ClusterSnapshots;
+import io.nonet.cluster.internal.snapshot.VaultStorage;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cluster.internal.OwnServices;
 import io.nonet.client.ClientException;
 import io.nonet.client.consul.ConsulClient;
 import io.nonet.client.nomad.NomadClient;
-import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.internal.IgnoredFolder;
-import io.nonet.cluster.internal.SchedulerReset;
+import io.nonet.cluster.internal.reset.SchedulerReset;
 import io.nonet.cluster.internal.ShellWord;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.topology.versions.internal.VersionFacts;
@@ -35,9 +34,9 @@ final class Backup {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss.SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-    private final Cluster cluster;
+    private final RunningCluster cluster;
 
-    Backup(Cluster cluster) {
+    Backup(RunningCluster cluster) {
         this.cluster = cluster;
     }
 
@@ -47,7 +46,7 @@ final class Backup {
      * @throws EnvironmentUnusableException if that fails; the cluster must not be reset then
      */
     void save() {
-        Path backups = RunningCluster.of(cluster).directory().path().resolveSibling(FOLDER);
+        Path backups = cluster.directory().path().resolveSibling(FOLDER);
         Path folder = backups.resolve(
                 cluster.name() + "-" + TIME.format(cluster.timeline().instant()));
         try {
@@ -60,7 +59,7 @@ final class Backup {
                             "save the cluster's data in " + folder,
                             () -> ClusterSnapshots.on(cluster).save(folder));
             if (cluster.topology().vault()) {
-                new VaultStorage(cluster, folder).save();
+                new VaultStorage(cluster, cluster.machines(), cluster.procedure(), cluster.clusterVault(), folder).save();
             }
         } catch (IOException
                 | ConditionTimeoutException
@@ -83,13 +82,13 @@ final class Backup {
     /** Waits for leaders: the reset may just have started the servers. */
     private boolean holdsSomething() {
         return Waiting.await("an answer of the leaders")
-                .atMost(RunningCluster.of(cluster).systems().withSlack(LaunchState.RESET_LIMIT))
+                .atMost(cluster.systems().withSlack(LaunchState.RESET_LIMIT))
                 .ignoreExceptionsMatching(e -> e instanceof ClientException call && !call.isIncompleteAnswer())
                 .until(
                         () -> (cluster.topology().hasNomad() && inNomad())
                                 || (cluster.topology().hasConsul() && inConsul())
                                 || (cluster.topology().vault()
-                                        && RunningCluster.of(cluster).clusterVault().hasData()),
+                                        && cluster.clusterVault().hasData()),
                         any -> true);
     }
 
@@ -100,7 +99,7 @@ final class Backup {
                 || cluster.nomad().namespaces().list().size() > 1
                 || new SchedulerReset(
                                 cluster.nomad(),
-                                RunningCluster.of(cluster).systems().nomad().timers().initialScheduler())
+                                cluster.systems().nomad().timers().initialScheduler())
                         .isNeeded()
                 || (VersionFacts.NODE_POOLS.holdsOnAllServers(cluster.topology())
                         && !cluster.nomad().nodePools().unused().isEmpty())

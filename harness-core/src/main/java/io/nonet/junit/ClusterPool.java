@@ -1,18 +1,21 @@
 package io.nonet.junit;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.launch.ClusterLauncher;
+import io.nonet.cluster.internal.launch.LaunchListener;
+import io.nonet.cluster.internal.launch.LaunchRequest;
+import io.nonet.cluster.internal.launch.LaunchRequest.Purpose;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.ClusterLauncher;
+import io.nonet.cluster.internal.launch.ExistingClusters;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NotReadyException;
-import io.nonet.cluster.internal.Operations;
+import io.nonet.cluster.internal.running.Operations;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.Provisioner;
 import io.nonet.cluster.internal.ShutdownHook;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.docker.internal.DockerProvisioner;
-import io.nonet.junit.StateNotRestoredException;
 import io.nonet.junit.internal.ClusterRequest;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Timeline;
@@ -27,13 +30,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.ReadWriteLock;
-import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -51,8 +51,6 @@ final class ClusterPool implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterPool.class);
     /** Longer than any test run. After this time the certificates are invalid, and {@code nonet sweep} may remove the clusters. */
     private static final Duration LIFETIME = Duration.ofHours(12);
-    /** How long to wait for launches when the process is stopped. Surefire kills a forked process 30 s after it was told to stop. */
-    private static final long LAUNCH_STOP_SECONDS = 10;
 
     /** How long to wait for the nodes' logs when the process is stopped. */
     private static final long LOGS_STOP_SECONDS = 10;
@@ -70,16 +68,13 @@ final class ClusterPool implements AutoCloseable {
     private final Set<Topology> prepared = ConcurrentHashMap.newKeySet();
 
     private final Map<Topology, EnvironmentUnusableException> unprepared = new ConcurrentHashMap<>();
-    /** The threads that are launching a cluster. */
-    private final Set<Thread> launching = ConcurrentHashMap.newKeySet();
-    /** Each launch holds the read lock. */
-    private final ReadWriteLock launches = new ReentrantReadWriteLock();
 
     /** The runs that may not have finished yet. */
     private final Set<TestRun> runs = ConcurrentHashMap.newKeySet();
 
     private volatile boolean stopping;
-    private @Nullable ClusterLauncher launcher;
+    private @Nullable ExistingClusters clusters;
+private final Set<ClusterLauncher> launching = ConcurrentHashMap.newKeySet();
     private @Nullable EnvironmentUnusableException connectionFailure;
 
     /**
@@ -94,7 +89,7 @@ final class ClusterPool implements AutoCloseable {
         this.workingDirectory = workingDirectory;
         this.clock = clock;
         this.attached =
-                attached.map(name -> new AttachedCluster(name, this::launcher, this::requireNotStopping, clock));
+                attached.map(name -> new AttachedCluster(name, this::clusters, this::requireNotStopping, clock));
         stopping = !stopAtShutdown.add();
     }
 
@@ -147,11 +142,11 @@ final class ClusterPool implements AutoCloseable {
         Cluster launched = launch(request, run);
         LaunchState.deleteReadinessKey(launched);
         String fresh = launched.name();
-        run.use(launcher().attach(fresh, run.timeline()), () -> keepOrRemove(fresh, run.keep()));
+        run.use(clusters().attach(fresh, run.timeline()), () -> keepOrRemove(fresh, run.keep()));
     }
 
     private Optional<BigDecimal> cost(String cluster) {
-        return launcher().provisioner().cost(cluster, clock.instant());
+        return clusters().provisioner().cost(cluster, clock.instant());
     }
 
     /** Ends a run as interrupted if this process is stopped before it has finished, and else records what its cluster has cost. */
@@ -206,7 +201,7 @@ final class ClusterPool implements AutoCloseable {
      */
     Map<String, String> prepareImage(ClusterRequest request) {
         try {
-            if (launcher().provisioner() instanceof DockerProvisioner docker) {
+            if (clusters().provisioner() instanceof DockerProvisioner docker) {
                 if (attached.isEmpty()
                         && !prepared.contains(request.sharingKey())
                         && !unprepared.containsKey(request.sharingKey())) {
@@ -228,62 +223,71 @@ final class ClusterPool implements AutoCloseable {
     }
 
     /** Connects at the first call. If that fails, all later calls fail with the same exception. */
-    private synchronized ClusterLauncher launcher() {
+    private synchronized ExistingClusters clusters() {
         if (connectionFailure != null) {
             throw connectionFailure;
         }
-        if (launcher == null) {
+        if (clusters == null) {
             try {
-                launcher = new ClusterLauncher(
-                        ClassPath.explaining(connect),
-                        clock,
-                        false,
-                        workingDirectory,
-                        LIFETIME,
-                        ClusterLauncher.DEFAULT_LIMIT);
+                clusters = new ExistingClusters(ClassPath.explaining(connect), clock, workingDirectory);
             } catch (EnvironmentUnusableException e) {
                 connectionFailure = e;
                 throw e;
             }
         }
-        return launcher;
+        return clusters;
     }
 
     /** Launches a cluster with a unique name, and records the launch in the test's run. */
-    private Cluster launch(ClusterRequest request, TestRun run) {
-        Optional.ofNullable(unprepared.get(request.sharingKey())).ifPresent(failure -> {
-            throw failure;
-        });
-        ClassPath.awaitCheckOfKeys();
-        String cluster = "nonet-test-" + UUID.randomUUID().toString().substring(0, 8);
-        ClusterLauncher connected = launcher();
-        launches.readLock().lock();
-        launching.add(Thread.currentThread());
-        toRemove.add(cluster);
-        try {
-            requireNotStopping();
-            LOG.info(
-                    "Launching cluster {}: {}",
-                    cluster,
-                    request.topology().nodes().stream().map(NodeSpec::name).collect(Collectors.joining(", ")));
-            return ClassPath.explaining(() -> connected.launch(
-                    request.topology().withName(cluster), run.folder().runId(), run.timeline(), run));
-        } catch (RuntimeException | Error e) {
-            if (run.keep()) {
-                keepRunning(cluster);
-            } else if (!stopping && cost(cluster).isEmpty()) {
-                toRemove.remove(cluster);
-            }
-            throw e;
-        } finally {
-            launching.remove(Thread.currentThread());
-            launches.readLock().unlock();
-        }
-    }
+private RunningCluster launch(ClusterRequest request, TestRun run) {
+Optional.ofNullable(unprepared.get(request.sharingKey())).ifPresent(failure -> { throw failure; });
+ClassPath.awaitCheckOfKeys();
+ClusterLauncher launcher = new ClusterLauncher(clusters());
+TestLaunch listener = new TestLaunch(run);
+launching.add(launcher);
+try {
+requireNotStopping();
+var wanted = new LaunchRequest(request.topology(), Purpose.TEST, LIFETIME, ClusterLauncher.DEFAULT_LIMIT);
+return ClassPath.explaining(() -> launcher.launch(wanted, listener, cluster -> { toRemove.add(cluster.name()); return cluster; }));
+} finally {
+launching.remove(launcher);
+}
+}
+
+/** Records a launch in the run of the test that waits for it. */
+private final class TestLaunch implements LaunchListener {
+private final TestRun run;
+private String name = "";
+
+TestLaunch(TestRun run) { this.run = run; }
+
+@Override
+public Run begin(Topology named) {
+name = named.name();
+LOG.info("Launching cluster {}: {}", name, named.nodes().stream().map(NodeSpec::name).collect(Collectors.joining(", ")));
+return new Run(run.folder().runId(), run.timeline());
+}
+
+@Override
+public void note(String line) { LOG.warn("{}", line); }
+
+@Override
+public void failed(RunningCluster cluster, RuntimeException cause) { run.failed(cluster, cause); }
+
+@Override
+public boolean keep() { return run.keep(); }
+
+/** The pool tries again at its end to remove it, unless the user wants it. */
+@Override
+public void left() {
+toRemove.add(name);
+if (run.keep()) { keepRunning(name); }
+}
+}
 
     /** Connects to a running cluster without recording anything. */
-    private Cluster attach(String cluster) {
-        return launcher().attach(cluster, Timeline.start(clock));
+    private RunningCluster attach(String cluster) {
+        return clusters().attach(cluster, Timeline.start(clock));
     }
 
     /** Throws if the process is being stopped, because clusters are then removed while tests use them. */
@@ -309,7 +313,7 @@ final class ClusterPool implements AutoCloseable {
         if (cost(cluster).isPresent()) {
             LOG.warn("Cluster {} costs money, so only its logs are kept; nonet up launches one that stays", cluster);
         } else if (toRemove.remove(cluster)) {
-            launcher().keep(cluster);
+            clusters().keep(cluster);
             LOG.warn("Cluster {} keeps running, as requested; nonet down --name {} removes it", cluster, cluster);
         }
     }
@@ -317,7 +321,7 @@ final class ClusterPool implements AutoCloseable {
     /** Removes a cluster unless it is kept. */
     private void remove(String cluster) {
         if (toRemove.contains(cluster)) {
-            Waiting.uninterruptibly(() -> launcher().destroy(cluster));
+            Waiting.uninterruptibly(() -> clusters().destroy(cluster));
             toRemove.remove(cluster);
         }
     }
@@ -349,26 +353,13 @@ final class ClusterPool implements AutoCloseable {
     }
 
     /** Interrupts all launches, removes all clusters and ends all runs, because the process is being stopped. */
-    private void stop() {
-        stopping = true;
-        if (!launching.isEmpty()) {
-            launcher().provisioner().giveUp();
-        }
-        launching.forEach(Thread::interrupt);
-        reportRuns();
-        removeAll();
-        try {
-            // A launch may have created something after the first removal. The second one finds it.
-            if (launches.writeLock().tryLock(LAUNCH_STOP_SECONDS, TimeUnit.SECONDS)) {
-                launches.writeLock().unlock();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        removeAll();
-        attached.ifPresent(AttachedCluster::stop);
-        runs.forEach(TestRun::recordInterrupt);
-    }
+private void stop() {
+stopping = true;
+Parallel.run(List.of(() -> Parallel.forEach(List.copyOf(launching), ClusterLauncher::interrupt), this::reportRuns));
+removeAll();
+attached.ifPresent(AttachedCluster::stop);
+runs.forEach(TestRun::recordInterrupt);
+}
 
     /** Before the removal, which takes the logs with it, and which must not wait long for them. */
     private void reportRuns() {
@@ -408,25 +399,25 @@ final class ClusterPool implements AutoCloseable {
         }
 
         @Override
-        Cluster prepare(ClusterRequest request, TestRun run) {
+        RunningCluster prepare(ClusterRequest request, TestRun run) {
             if (launchFailure != null) {
                 throw launchFailure;
             }
-            Cluster cluster = Optional.ofNullable(name)
+            RunningCluster cluster = Optional.ofNullable(name)
                     .flatMap(current -> reuse(current, run))
                     .orElseGet(() -> launchShared(request, run));
-            lastOperations = Optional.of(RunningCluster.of(cluster).operations());
+            lastOperations = Optional.of(cluster.operations());
             return cluster;
         }
 
         /** Empty if the cluster was removed, because it could not become as it was at its launch. */
-        private Optional<Cluster> reuse(String current, TestRun run) {
+        private Optional<RunningCluster> reuse(String current, TestRun run) {
             try {
                 // An upgrade, a rotation, or a change of settings or nodes takes longer to undo than a launch.
                 List<String> changes = lastingChanges();
                 if (changes.isEmpty()) {
-                    Cluster cluster = launcher().attach(current, run.timeline());
-                    if (!RunningCluster.of(cluster).directory().activeFaults().isEmpty()) {
+                    RunningCluster cluster = clusters().attach(current, run.timeline());
+                    if (!cluster.directory().activeFaults().isEmpty()) {
                         // On a timeline of its own: these are not the faults of the next test.
                         changes = new FaultsOfTests(attach(current), List.of()).healWithin(launchTime, run.timeline());
                     }
@@ -449,14 +440,14 @@ final class ClusterPool implements AutoCloseable {
             return Optional.empty();
         }
 
-        private Cluster launchShared(ClusterRequest request, TestRun run) {
+        private RunningCluster launchShared(ClusterRequest request, TestRun run) {
             lastOperations = Optional.empty();
             long start = run.timeline().nanos();
             try {
-                Cluster launched = launch(request, run);
+                RunningCluster launched = launch(request, run);
                 // Closing the launch's own object would remove the cluster, so the test gets another.
-                Supplier<Cluster> attached = Parallel.begin(() -> launcher().attach(launched.name(), run.timeline()));
-                atLaunch = Optional.of(LaunchState.of(launched));
+                Supplier<RunningCluster> attached = Parallel.begin(() -> clusters().attach(launched.name(), run.timeline()));
+                atLaunch = Optional.of(LaunchState.of(launched, launched.machines()));
                 launchTime = run.timeline().since(start);
                 name = launched.name();
                 return attached.get();
@@ -479,7 +470,8 @@ final class ClusterPool implements AutoCloseable {
                             Duration.ZERO,
                             "the cluster is replaced with a new one: " + cause.getMessage()));
             try {
-                run.attachEvidence(launcher().attach(current, run.timeline()));
+                RunningCluster cluster = clusters().attach(current, run.timeline());
+run.attachEvidence(cluster, cluster.directory(), cluster.machines(), cluster.systems());
             } catch (EnvironmentUnusableException | MachineException e) {
                 LOG.warn("Cannot collect logs and state from cluster {}: {}", current, e.getMessage());
             }

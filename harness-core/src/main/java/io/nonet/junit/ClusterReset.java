@@ -1,10 +1,10 @@
 package io.nonet.junit;
 
-import io.nonet.cluster.internal.NomadReset;
-import io.nonet.cluster.internal.RunningCluster;
-import io.nonet.cluster.internal.ConsulReset;
+import io.nonet.cluster.internal.reset.NomadReset;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.cluster.internal.reset.ConsulReset;
 import io.nonet.client.ClientException;
-import io.nonet.cluster.internal.AgentSystem;
+import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NotReadyException;
@@ -43,7 +43,7 @@ import org.awaitility.core.ConditionTimeoutException;
  *   <li>with ACLs, the agents' tokens exist;
  *   <li>with Connect, the mesh has no intentions or other configuration entries;
  *   <li>with Vault, that is unsealed, and has no engines, policies or auth methods of tests;
- *   <li>the cluster is {@linkplain io.nonet.cluster.internal.ReadinessCheck ready}.
+ *   <li>the cluster is {@linkplain io.nonet.cluster.internal.running.ReadinessCheck ready}.
  * </ul>
  *
  * <p>A cluster that was launched for the tests also goes back to its {@link LaunchState}. Logs, Raft's history and the images in the clients'
@@ -59,7 +59,7 @@ final class ClusterReset {
     private static final Duration LOG_AFTER = Duration.ofSeconds(15);
 
     private static final Duration COMMAND_LIMIT = Duration.ofSeconds(10);
-    private final Cluster cluster;
+    private final RunningCluster cluster;
     private final Optional<LaunchState> launch;
     private final boolean killsTasks;
     private final long start;
@@ -71,16 +71,16 @@ final class ClusterReset {
     private volatile List<String> leftovers = List.of("no check has run yet");
 
     /** For a cluster whose tasks may be the user's own: they get their time to stop, in which they may save their data. */
-    ClusterReset(Cluster cluster) {
+    ClusterReset(RunningCluster cluster) {
         this(cluster, Optional.empty(), false);
     }
 
     /** For a cluster that has only the tasks of tests. */
-    ClusterReset(Cluster cluster, Optional<LaunchState> launch) {
+    ClusterReset(RunningCluster cluster, Optional<LaunchState> launch) {
         this(cluster, launch, true);
     }
 
-    private ClusterReset(Cluster cluster, Optional<LaunchState> launch, boolean killsTasks) {
+    private ClusterReset(RunningCluster cluster, Optional<LaunchState> launch, boolean killsTasks) {
         this.launch = launch;
         this.killsTasks = killsTasks;
         this.cluster = cluster;
@@ -105,11 +105,11 @@ final class ClusterReset {
             awaitRemoval();
             long removed = cluster.timeline().nanos();
             Supplier<?> forgotten = Parallel.begin(() -> {
-                RefusedCalls.forget(cluster);
+                RefusedCalls.forget(cluster, cluster.machines());
                 return true;
             });
             List<String> changed =
-                    launch.map(state -> state.restoreData(cluster)).orElse(List.of());
+                    launch.map(state -> state.restoreData(cluster, cluster.machines())).orElse(List.of());
             var _ = forgotten.get();
             if (!changed.isEmpty()) {
                 return changed;
@@ -118,7 +118,7 @@ final class ClusterReset {
             try (FastVoterPromotion quick = new FastVoterPromotion(cluster)) {
                 // After the restore of Consul's store, which has the setting that this changes.
                 launch.ifPresent(_ -> quick.begin());
-                RunningCluster.of(cluster).readiness().check().recover(left.compareTo(SHORTEST_WAIT) < 0 ? SHORTEST_WAIT : left);
+                cluster.readiness().check().recover(left.compareTo(SHORTEST_WAIT) < 0 ? SHORTEST_WAIT : left);
             }
             removeLateEvaluations(removed);
             LaunchState.deleteReadinessKey(cluster);
@@ -160,7 +160,7 @@ final class ClusterReset {
      * @throws StateNotRestoredException if it does not get ready
      */
     void recover() {
-        List<String> faults = RunningCluster.of(cluster).directory().activeFaults();
+        List<String> faults = cluster.directory().activeFaults();
         if (!faults.isEmpty()) {
             cluster.timeline()
                     .record(Observation.Step.warning(
@@ -168,7 +168,7 @@ final class ClusterReset {
             return;
         }
         try {
-            RunningCluster.of(cluster).readiness().check().despiteDrains().recover(LaunchState.RESET_LIMIT);
+            cluster.readiness().check().despiteDrains().recover(LaunchState.RESET_LIMIT);
         } catch (NotReadyException e) {
             throw notInTime(e.problems());
         }
@@ -184,11 +184,11 @@ final class ClusterReset {
      */
     private void startServices(NodeSpec node) {
         List<Service> services = Service.of(cluster.topology(), node);
-        boolean answering = RunningCluster.of(cluster).systems().all().stream()
+        boolean answering = cluster.systems().all().stream()
                 .filter(system -> services.contains(system.service()))
                 .allMatch(system -> system.answers(node));
         if (!answering || node.is(Role.NOMAD_CLIENT)) {
-            Machine machine = RunningCluster.of(cluster).machines().of(node);
+            Machine machine = cluster.machines().of(node);
             if (machine.services().revive(services).containsKey(Service.DOCKERD)) {
                 startedEngines.add(machine);
             }
@@ -211,7 +211,7 @@ final class ClusterReset {
         try {
             wait.atMost(LaunchState.RESET_LIMIT).until(this::removeLeftovers);
         } catch (ConditionTimeoutException e) {
-            Duration slack = RunningCluster.of(cluster).systems().withSlack(Duration.ZERO);
+            Duration slack = cluster.systems().withSlack(Duration.ZERO);
             if (slack.isZero()) {
                 throw e;
             }
@@ -224,19 +224,19 @@ final class ClusterReset {
         List<String> found = new ArrayList<>();
         try {
             // Nomad's leftovers are named first, since it registers services in Consul.
-            List<AgentSystem> systems = new ArrayList<>(RunningCluster.of(cluster).systems().all());
+            List<AgentSystem> systems = new ArrayList<>(cluster.systems().all());
             Collections.reverse(systems);
             Map<String, Set<String>> own =
                     launch.map(state -> state.listings().registrations()).orElse(Map.of());
             List<Supplier<List<String>>> removals = new ArrayList<>();
-            systems.forEach(system -> removals.add(() -> system.agent() == Agent.CONSUL ? new ConsulReset(cluster, own).run() : NomadReset.run(cluster)));
+            systems.forEach(system -> removals.add(() -> system.agent() == Agent.CONSUL ? new ConsulReset(cluster, cluster.exposures(), own).run() : NomadReset.run(cluster, cluster.directory(), cluster.systems())));
             if (killsTasks) {
-                removals.add(() -> TaskKill.run(cluster));
+                removals.add(() -> TaskKill.run(cluster, cluster.machines()));
             }
             Parallel.map(removals, Supplier::get).forEach(found::addAll);
             found.addAll(startingEngines());
             if (found.isEmpty() && cluster.topology().vault()) {
-                RunningCluster.of(cluster).clusterVault().reset();
+                cluster.clusterVault().reset();
             }
         } catch (ClientException e) {
             e.throwIfIncompleteAnswer();
@@ -269,7 +269,7 @@ final class ClusterReset {
         return new StateNotRestoredException(
                 cluster.name(),
                 "could not be restored within "
-                        + RunningCluster.of(cluster).systems().withSlack(LaunchState.RESET_LIMIT).toSeconds() + " s:\n  - "
+                        + cluster.systems().withSlack(LaunchState.RESET_LIMIT).toSeconds() + " s:\n  - "
                         + String.join("\n  - ", problems));
     }
 }

@@ -1,8 +1,8 @@
 package io.nonet.junit;
 
+import io.nonet.cluster.internal.launch.ClusterLauncher;
 import io.nonet.junit.internal.NotPassed;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.ClusterLauncher;
 import io.nonet.cluster.Keep;
 import io.nonet.cluster.internal.ClusterPlace;
 import io.nonet.cluster.internal.Provisioner;

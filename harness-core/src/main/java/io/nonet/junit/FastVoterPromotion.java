@@ -1,14 +1,13 @@
 package io.nonet.junit;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.ApiRequest;
 import io.nonet.client.ClientException;
 import io.nonet.client.HttpApi;
 import io.nonet.client.MutualTls;
 import io.nonet.client.RaftServer;
-import io.nonet.cluster.internal.AgentSystem;
-import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.NoAgreedLeaderException;
 import io.nonet.cluster.internal.Access;
 import io.nonet.cluster.internal.Waiting;
@@ -30,16 +29,16 @@ import org.awaitility.core.ConditionTimeoutException;
 final class FastVoterPromotion implements AutoCloseable {
     private static final String SETTINGS = "/v1/operator/autopilot/configuration";
 
-    private final Cluster cluster;
+    private final RunningCluster cluster;
     private final Map<Agent, ApiRequest> undo = new ConcurrentHashMap<>();
 
-    FastVoterPromotion(Cluster cluster) {
+    FastVoterPromotion(RunningCluster cluster) {
         this.cluster = cluster;
     }
 
     /** Does nothing if all servers have their votes. */
     void begin() {
-        for (AgentSystem system : RunningCluster.of(cluster).systems().all()) {
+        for (AgentSystem system : cluster.systems().all()) {
             try {
                 // The return of a server often causes an election.
                 Waiting.await("the leaders")
@@ -62,12 +61,12 @@ final class FastVoterPromotion implements AutoCloseable {
         List<NodeSpec> away = system.servers().stream()
                 .filter(server -> voters.stream()
                         .noneMatch(voter -> voter.address()
-                                .startsWith(RunningCluster.of(cluster).machines().of(server).address() + ":")))
+                                .startsWith(cluster.machines().of(server).address() + ":")))
                 .toList();
         if (away.isEmpty()) {
             return;
         }
-        Access access = RunningCluster.of(cluster).directory().read();
+        Access access = cluster.directory().read();
         HttpApi api = HttpApi.at(system.url(leader), MutualTls.client(access.operator(), access.caCertificatePem()))
                 .withHeader(
                         "X-" + system.agent().title() + "-Token",
@@ -79,7 +78,7 @@ final class FastVoterPromotion implements AutoCloseable {
                 "let " + system.agent().title() + " give votes at once during the reset",
                 api.put(SETTINGS).json(settings.deepCopy().put("ServerStabilizationTime", "0s"))::send);
         // Until it has joined again, it knows no leader, and would hold a call of the reset for up to 10 s.
-        RunningCluster.of(cluster).clients().askServersOtherThan(away.get(0));
+        cluster.clients().askServersOtherThan(away.get(0));
     }
 
     @Override

@@ -1,8 +1,7 @@
 package io.nonet.junit;
 
-import io.nonet.cluster.internal.RunningCluster;
-import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.FaultHealer;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.cluster.internal.reset.FaultHealer;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.observe.Timeline;
 import java.time.Duration;
@@ -15,11 +14,11 @@ import org.slf4j.LoggerFactory;
  *
  * @param kept the ids of those that were there before the tests, such as the ones of a class's set-up
  */
-record FaultsOfTests(Cluster cluster, List<String> kept) {
+record FaultsOfTests(RunningCluster cluster, List<String> kept) {
     private static final Logger LOG = LoggerFactory.getLogger(FaultsOfTests.class);
 
     private List<String> ids() {
-        return RunningCluster.of(cluster).directory().activeFaults().stream()
+        return cluster.directory().activeFaults().stream()
                 .filter(id -> !kept.contains(id))
                 .toList();
     }
@@ -55,7 +54,7 @@ record FaultsOfTests(Cluster cluster, List<String> kept) {
                 healer.heal(cluster, ids);
                 try (FastVoterPromotion quick = new FastVoterPromotion(cluster)) {
                     quick.begin();
-                    RunningCluster.of(cluster).readiness().check().despiteDrainsAndCatalog().recover(limit);
+                    cluster.readiness().check().despiteDrainsAndCatalog().recover(limit);
                 }
             });
             return true;

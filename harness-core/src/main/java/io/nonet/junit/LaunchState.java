@@ -1,11 +1,12 @@
 package io.nonet.junit;
 
+import io.nonet.cluster.internal.Machines;
 import java.time.Duration;
 import io.nonet.client.ClientException;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.NodeReset;
 import io.nonet.cluster.internal.Parallel;
-import io.nonet.cluster.internal.VolumeReset;
+import io.nonet.cluster.internal.reset.VolumeReset;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.topology.Topology;
 import java.util.List;
@@ -29,16 +30,16 @@ record LaunchState(
 
 
     /** A busy host may cause an election at any time, so it tries again. */
-    static LaunchState of(Cluster cluster) {
+    static LaunchState of(Cluster cluster, Machines machines) {
         return Waiting.await("the state of the new cluster " + cluster.name())
                 .atMost(RESET_LIMIT)
                 .ignoreExceptionsMatching(e -> e instanceof ClientException call && !call.isIncompleteAnswer())
-                .until(() -> read(cluster), _ -> true);
+                .until(() -> read(cluster, machines), _ -> true);
     }
 
-    private static LaunchState read(Cluster cluster) {
-        Supplier<NodeReset> nodes = Parallel.begin(() -> NodeReset.ofNew(cluster));
-        Supplier<VolumeReset> volumes = Parallel.begin(() -> VolumeReset.ofNew(cluster));
+    private static LaunchState read(Cluster cluster, Machines machines) {
+        Supplier<NodeReset> nodes = Parallel.begin(() -> NodeReset.ofNew(cluster, machines));
+        Supplier<VolumeReset> volumes = Parallel.begin(() -> VolumeReset.ofNew(cluster, machines));
         deleteReadinessKey(cluster);
         Supplier<Optional<ConsulSnapshot>> consul = Parallel.begin(
                 () -> cluster.topology().hasConsul() ? Optional.of(ConsulSnapshot.of(cluster)) : Optional.empty());
@@ -48,15 +49,15 @@ record LaunchState(
     /**
      * Restores Consul's store and the machines' files, once no job is left. Returns the settings in files that still differ.
      */
-    List<String> restoreData(Cluster cluster) {
+    List<String> restoreData(Cluster cluster, Machines machines) {
         if (!cluster.topology().nodes().equals(topology.nodes())) {
             // Another process has changed them, such as a command that the test has run.
             return List.of("its nodes");
         }
         List<String> changed = new CopyOnWriteArrayList<>();
         Parallel.run(List.of(() -> consul.ifPresent(snapshot -> snapshot.restore(cluster)), () -> {
-            changed.addAll(nodes.run(cluster));
-            volumes.run(cluster);
+            changed.addAll(nodes.run(machines));
+            volumes.run(machines);
         }));
         return changed;
     }

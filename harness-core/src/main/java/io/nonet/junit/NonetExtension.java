@@ -1,5 +1,6 @@
 package io.nonet.junit;
 
+import io.nonet.cluster.internal.running.RunningCluster;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.client.consul.ConsulClient;
@@ -98,6 +99,8 @@ public final class NonetExtension
     /** The types of parameters that tests may have, and where their values come from. */
     private static final Map<Class<?>, Function<TestSession, Object>> PARAMETERS = Map.of(
             Cluster.class, session -> session.run.cluster(),
+// For the scenarios, and Nonet's own tests.
+RunningCluster.class, session -> session.run.cluster(),
             ConsulClient.class, session -> session.run.cluster().consul(),
             NomadClient.class, session -> session.run.cluster().nomad(),
             Story.class, session -> new Story(session.run.timeline()),
@@ -164,7 +167,8 @@ public final class NonetExtension
     }
 
     private void watchConnection(Invocation<Void> test, ExtensionContext context) throws Throwable {
-        StallWatch stalls = new StallWatch(sessions.of(context).run.cluster());
+        RunningCluster cluster = sessions.of(context).run.cluster();
+StallWatch stalls = new StallWatch(cluster, cluster.machines());
         try {
             test.proceed();
         } catch (Exception | AssertionError failure) {

@@ -1,6 +1,6 @@
 package io.nonet.junit;
 
-import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.junit.internal.ClusterRequest;
 
 /** A cluster that tests use one after the other. */
@@ -8,7 +8,7 @@ abstract class ReusedCluster {
     final ClusterQueue turns = new ClusterQueue();
 
     /** Resets the cluster for a test. */
-    abstract Cluster prepare(ClusterRequest request, TestRun run);
+    abstract RunningCluster prepare(ClusterRequest request, TestRun run);
 
     /** @param keep whether the test asks to keep the cluster as it is */
     abstract void giveBack(boolean keep);

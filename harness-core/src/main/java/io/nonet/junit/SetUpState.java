@@ -1,8 +1,7 @@
 package io.nonet.junit;
 
-import io.nonet.cluster.internal.RunningCluster;
-import io.nonet.cluster.internal.AgentSystem;
-import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Parallel;
@@ -33,7 +32,7 @@ final class SetUpState {
         done
         """;
 
-    private final Cluster cluster;
+    private final RunningCluster cluster;
     private final Topology topology;
     private final FaultsOfTests faults;
 
@@ -42,11 +41,11 @@ final class SetUpState {
 
     private int knownChanges;
 
-    SetUpState(Cluster cluster) {
+    SetUpState(RunningCluster cluster) {
         this.cluster = cluster;
         this.topology = cluster.topology();
-        this.faults = new FaultsOfTests(cluster, RunningCluster.of(cluster).directory().activeFaults());
-        this.knownChanges = RunningCluster.of(cluster).operations().lastingChanges().size();
+        this.faults = new FaultsOfTests(cluster, cluster.directory().activeFaults());
+        this.knownChanges = cluster.operations().lastingChanges().size();
         onMachines(SAVE);
     }
 
@@ -59,15 +58,15 @@ final class SetUpState {
         if (!cluster.topology().equals(topology)) {
             throw new EnvironmentUnusableException(
                     "An earlier test has changed the versions or the nodes of the cluster that this class has set up: "
-                            + String.join(", ", RunningCluster.of(cluster).operations().lastingChanges())
+                            + String.join(", ", cluster.operations().lastingChanges())
                             + ". A new cluster would lack what the set-up has made.",
                     "Move that test to a class of its own, or do the set-up in @BeforeEach.");
         }
         faults.heal(next);
-        int changes = RunningCluster.of(cluster).operations().lastingChanges().size();
+        int changes = cluster.operations().lastingChanges().size();
         if (changes > knownChanges) {
             Map<NodeSpec, String> restored = onMachines(RESTORE);
-            for (AgentSystem system : RunningCluster.of(cluster).systems().all()) {
+            for (AgentSystem system : cluster.systems().all()) {
                 system.inRollingOrder(restored.keySet().stream()
                                 .filter(node -> restored.getOrDefault(node, "")
                                         .contains(system.agent().label()))
@@ -76,7 +75,7 @@ final class SetUpState {
                                 .step(
                                         "give " + system.agent().title() + " on " + node.name()
                                                 + " the configuration of the set-up",
-                                        () -> RunningCluster.of(cluster).restarts().restart(system, node)));
+                                        () -> cluster.restarts().restart(system, node)));
             }
             knownChanges = changes;
         }
@@ -84,13 +83,13 @@ final class SetUpState {
 
     /** Passes over a machine that a fault of the set-up keeps off. */
     private Map<NodeSpec, String> onMachines(String script) {
-        List<NodeSpec> nodes = RunningCluster.of(cluster).machines().all().stream()
+        List<NodeSpec> nodes = cluster.machines().all().stream()
                 .filter(Machine::isUp)
                 .map(Machine::node)
                 .toList();
         return Parallel.byItem(
                 nodes,
-                node -> RunningCluster.of(cluster).machines().of(node)
+                node -> cluster.machines().of(node)
                         .run(LIMIT, "cannot keep the set-up's configuration", List.of("sh", "-c", script, copy)));
     }
 }

@@ -1,8 +1,8 @@
 package io.nonet.junit;
 
+import io.nonet.cluster.internal.Machines;
 import io.nonet.junit.internal.TestFailure;
 import io.nonet.junit.internal.FailureWords;
-import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.client.ClientException;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.MachineException;
@@ -18,11 +18,12 @@ import org.awaitility.core.ConditionTimeoutException;
 /** Decides whether a test's failure may be due to a stalled connection to the cluster, and so proves nothing. It watches from its creation on. */
 final class StallWatch {
     private final Cluster cluster;
+private final Machines machines;
     private final Duration before;
 
-    StallWatch(Cluster cluster) {
-        this.cluster = cluster;
-        this.before = RunningCluster.of(cluster).machines().totalTimeStalled();
+    StallWatch(Cluster cluster, Machines machines) {
+        this.cluster = cluster; this.machines = machines;
+        this.before = machines.totalTimeStalled();
     }
 
     /** Returns what the test fails with. One that was only late after a stall proves nothing; any other test of a user gets a warning. */
@@ -32,7 +33,7 @@ final class StallWatch {
                 .snapshot()
                 .values(Observation.JobTried.class)
                 .isEmpty();
-        if (RunningCluster.of(cluster).machines().totalTimeStalled().compareTo(before) <= 0 || TestFailure.isAbort(failure) || isJudged) {
+        if (machines.totalTimeStalled().compareTo(before) <= 0 || TestFailure.isAbort(failure) || isJudged) {
             return failure;
         }
 

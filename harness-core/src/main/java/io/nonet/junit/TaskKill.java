@@ -1,6 +1,6 @@
 package io.nonet.junit;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Parallel;
 import java.time.Duration;
@@ -27,10 +27,10 @@ final class TaskKill {
     private TaskKill() {}
 
     /** Returns a sentence for each client that had any. */
-    static List<String> run(Cluster cluster) {
+    static List<String> run(Cluster cluster, Machines machines) {
         return Parallel.byItem(
                         cluster.topology().nomadClients(),
-                        client -> RunningCluster.of(cluster).machines().of(client)
+                        client -> machines.of(client)
                                 .run(LIMIT, "cannot end its tasks", List.of("sh", "-c", SCRIPT)))
                 .entrySet()
                 .stream()

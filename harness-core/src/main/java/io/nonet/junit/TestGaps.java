@@ -1,7 +1,7 @@
 package io.nonet.junit;
 
 import io.nonet.junit.internal.NotPassed;
-import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Finding;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.Notes;

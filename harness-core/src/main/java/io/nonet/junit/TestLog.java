@@ -10,7 +10,7 @@ import io.nonet.observe.ObservationListener;
 import io.nonet.observe.RunFolder;
 import io.nonet.observe.TimedObservation;
 import io.nonet.observe.internal.PageWriter;
-import io.nonet.observe.internal.VisibleText;
+import io.nonet.support.internal.VisibleText;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;

@@ -1,5 +1,9 @@
 package io.nonet.junit;
 
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.cluster.internal.running.AgentSystems;
+import io.nonet.cluster.internal.Machines;
+import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.junit.internal.NotPassed;
 import io.nonet.junit.internal.TestFailure;
 import io.nonet.junit.internal.FailureWords;
@@ -8,8 +12,7 @@ import static java.util.Objects.requireNonNull;
 import io.nonet.client.ClientException;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Keep;
-import io.nonet.cluster.internal.Evidence;
-import io.nonet.cluster.internal.LaunchFailure;
+import io.nonet.cluster.internal.evidence.Evidence;
 import io.nonet.cluster.internal.RunRecord;
 import io.nonet.cluster.internal.ShutdownHook;
 import io.nonet.cluster.internal.egress.RefusedCalls;
@@ -32,7 +35,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The recorded run of one JUnit test: its timeline, the cluster that it has borrowed, and the logs and state that are saved if it fails. */
-final class TestRun implements LaunchFailure {
+final class TestRun {
 
     private static final Logger LOG = LoggerFactory.getLogger(TestRun.class);
 
@@ -45,7 +48,7 @@ final class TestRun implements LaunchFailure {
     /** The evidence of the first failure. The test's clean-up may remove its jobs before the run ends. */
     private volatile @Nullable Evidence atFailure;
 
-    private volatile @Nullable Cluster cluster;
+    private volatile @Nullable RunningCluster cluster;
     private volatile Runnable giveBack = () -> {};
     private volatile Consumer<Cluster> beforeEnd = any -> {};
     private volatile Runnable beforeInterrupt = () -> {};
@@ -62,7 +65,7 @@ final class TestRun implements LaunchFailure {
     }
 
     /** Uses a cluster until {@link #finish}, which gives it back. */
-    void use(Cluster borrowed, Runnable whenFinished) {
+    void use(RunningCluster borrowed, Runnable whenFinished) {
         cluster = borrowed;
         giveBack = whenFinished;
     }
@@ -76,7 +79,7 @@ final class TestRun implements LaunchFailure {
         beforeInterrupt = action;
     }
 
-    Cluster cluster() {
+    RunningCluster cluster() {
         return requireNonNull(cluster, "a test that has no cluster");
     }
 
@@ -94,23 +97,21 @@ final class TestRun implements LaunchFailure {
     }
 
     /** Whether to keep the cluster for inspection, even if the test passes. */
-    @Override
-    public boolean keep() {
+    boolean keep() {
         return keepPolicy == Keep.ALWAYS;
     }
 
-    @Override
-    public void failed(Cluster notReady, RuntimeException cause) {
-        attachEvidence(notReady);
+    void failed(RunningCluster notReady, RuntimeException cause) {
+        attachEvidence(notReady, notReady.directory(), notReady.machines(), notReady.systems());
     }
 
     /** Saves the logs and the state of all nodes, and keeps them even if the test passes. Does nothing with {@link Keep#NEVER}. */
-    void attachEvidence(Cluster source) {
+    void attachEvidence(Cluster source, ClusterDirectory directory, Machines machines, AgentSystems systems) {
         if (keepPolicy != Keep.NEVER) {
             hasEvidence = true;
             folder().keep();
             Evidence known = atFailure;
-            (known == null ? readEvidence(source) : known).save(folder());
+            (known == null ? readEvidence(source, directory, machines, systems) : known).save(folder());
         }
     }
 
@@ -124,7 +125,7 @@ final class TestRun implements LaunchFailure {
             return;
         }
         try {
-            Evidence evidence = readEvidence(cluster());
+            Evidence evidence = readEvidence(cluster(), cluster().directory(), cluster().machines(), cluster().systems());
             if (atFailure == null) {
                 atFailure = evidence;
             }
@@ -137,9 +138,9 @@ final class TestRun implements LaunchFailure {
         }
     }
 
-    private static Evidence readEvidence(Cluster cluster) {
-        RefusedCalls refused = RefusedCalls.read(cluster);
-        return Evidence.of(cluster, refused.isEmpty() ? List.of() : List.of(refused.words(cluster.topology())));
+    private static Evidence readEvidence(Cluster cluster, ClusterDirectory directory, Machines machines, AgentSystems systems) {
+        RefusedCalls refused = RefusedCalls.read(cluster, machines);
+        return Evidence.of(cluster, directory, machines, systems, refused.isEmpty() ? List.of() : List.of(refused.words(cluster.topology())));
     }
 
     /** To follow a failure in the log; empty if the cluster was not read. */
@@ -247,7 +248,7 @@ final class TestRun implements LaunchFailure {
     private void recordAgentLogs() {
         try {
             if (cluster != null && !isGivenBack && !ShutdownHook.isProcessEnding()) {
-                Evidence.recordAgentLogs(cluster());
+                Evidence.recordAgentLogs(cluster(), cluster().provisioner(), cluster().machines());
             }
         } catch (RuntimeException e) {
             // The run must still get its verdict, and the cluster must be given back.
@@ -259,14 +260,14 @@ final class TestRun implements LaunchFailure {
     void saveEvidence() {
         if (cluster != null && !isGivenBack && keepPolicy != Keep.NEVER) {
             // A step, so that a command shows what it is waiting for.
-            new Story(timeline()).step("save the nodes' logs and state", () -> attachEvidence(cluster()));
+            new Story(timeline()).step("save the nodes' logs and state", () -> attachEvidence(cluster(), cluster().directory(), cluster().machines(), cluster().systems()));
         }
     }
 
     /** Saves the logs for the last run on a cluster that has cost money, however it has ended. The logs go back to the cluster's launch. */
     void saveLastEvidence() {
         if (cluster != null && !hasEvidence) {
-            attachEvidence(cluster());
+            attachEvidence(cluster(), cluster().directory(), cluster().machines(), cluster().systems());
         }
     }
 

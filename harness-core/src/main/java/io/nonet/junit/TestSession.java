@@ -1,12 +1,11 @@
 package io.nonet.junit;
 
 import io.nonet.junit.internal.TestFailure;
-import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.LateChecks;
 import io.nonet.junit.internal.Scenario;
-import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Finding;
 import io.nonet.observe.Observation.Placed;
 import io.nonet.observe.internal.NoteType;
 import io.nonet.observe.internal.Notes;
@@ -109,7 +108,7 @@ final class TestSession implements AutoCloseable {
                     turns.deadlock(test.name()),
                     "Annotate the class that sets up the cluster with @Execution(SAME_THREAD).");
         }
-        Cluster cluster = run.cluster();
+        RunningCluster cluster = run.cluster();
         try {
             if (setUp == null) {
                 setUp = new SetUpState(cluster);
@@ -120,10 +119,10 @@ final class TestSession implements AutoCloseable {
             turns.release();
             throw e;
         }
-        RunningCluster.of(cluster).recordOn(test.timeline());
+        cluster.recordOn(test.timeline());
         run.timeline().snapshot().values(Placed.class).stream().distinct().forEach(test.timeline()::record);
         test.use(cluster, () -> {
-            RunningCluster.of(cluster).recordOn(run.timeline());
+            cluster.recordOn(run.timeline());
             turns.release();
         });
         new ClusterReset(cluster).recover();

@@ -3,10 +3,6 @@ package io.nonet.observe;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.nonet.observe.Observation.JobTried.Advice;
-import io.nonet.observe.Observation.JobTried.Finding;
-import io.nonet.observe.Observation.JobTried.Location;
-import io.nonet.observe.Observation.JobTried.Subject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -762,82 +762,6 @@ public sealed interface Observation {
         }
 
         /**
-         * The dependency that a finding is about.
-         *
-         * @param from the caller's first service, or else its job and group
-         * @param to the service that it calls
-         */
-        public record Call(String from, String to) {}
-
-        /**
-         * Something that was found.
-         *
-         * @param id stable, such as {@code two-at-once}; {@code docs/generated/findings.md} lists them
-         * @param kind {@link #FAILURE}, {@link #CAUSE} or {@link #NOTE}
-         * @param duration how long it lasted, where that is known
-         * @param location of the block that it is about; empty if that is not known
-         * @param subject the block that it is about; empty if that is not known, and in runs of earlier releases
-         */
-        public record Finding(
-                String id,
-                String kind,
-                String text,
-                @JsonProperty("durationNanos") Optional<Duration> duration,
-                Optional<Call> call,
-                Optional<Location> location,
-                Optional<Subject> subject) {
-            /** One that is about no call. */
-            public Finding(String id, String kind, String text, Optional<Duration> duration) {
-                this(id, kind, text, duration, Optional.empty(), Optional.empty(), Optional.empty());
-            }
-
-            /** The kind of a reason why the job did not survive. */
-            public static final String FAILURE = "failure";
-            /** The kind of what Nomad or the job did that led to a failure. */
-            public static final String CAUSE = "cause";
-            /** The kind of what the job's team should know, whatever the verdict. */
-            public static final String NOTE = "note";
-            /** The id of the note that nothing showed whether the job works. */
-            public static final String NOT_CHECKED = "not-checked";
-
-            public Finding {
-                requireNonNull(id, "id");
-                requireNonNull(kind, "kind");
-                requireNonNull(text, "text");
-                requireNonNull(duration, "duration");
-                requireNonNull(location, "location");
-                requireNonNull(subject, "subject");
-            }
-
-            /** Whether it has this id, such as {@code outage}. */
-            public boolean is(String id) {
-                return this.id.equals(id);
-            }
-        }
-
-        /** A job, or one of its groups, tasks or services, with the names of the blocks around it. */
-        public record Subject(String job, Optional<String> group, Optional<String> task, Optional<String> service) {
-            public Subject {
-                requireNonNull(job, "job");
-                requireNonNull(group, "group");
-                requireNonNull(task, "task");
-                requireNonNull(service, "service");
-            }
-
-            public static Subject ofJob(String job) {
-                return new Subject(job, Optional.empty(), Optional.empty(), Optional.empty());
-            }
-        }
-
-        /**
-         * A line of a job file.
-         *
-         * @param file its name, as in {@link Details#file}
-         * @param line counted from 1
-         */
-        public record Location(String file, int line) {}
-
-        /**
          * How a group with a single instance fared.
          *
          * @param downFor the longest time in which it did not work
@@ -852,48 +776,6 @@ public sealed interface Observation {
                 requireNonNull(group, "group");
                 requireNonNull(downFor, "downFor");
                 requireNonNull(withData, "withData");
-            }
-        }
-
-        /**
-         * A proposed change of a job file.
-         *
-         * @param stanza the setting to change, such as {@code shutdown_delay}
-         * @param why it helps
-         * @param lines the lines to add, inside the block that they belong to
-         * @param location of the block to change; empty if that is not known
-         * @param edit the change as data; empty in runs of earlier releases
-         */
-        public record Advice(
-                String stanza, String why, String lines, Optional<Location> location, Optional<Edit> edit) {
-            public Advice {
-                requireNonNull(location, "location");
-                requireNonNull(edit, "edit");
-            }
-
-            /** The name of the group that it changes; empty if it changes the job's own blocks, or that is not known. */
-            public Optional<String> group() {
-                return edit.flatMap(Edit::group);
-            }
-        }
-
-        /**
-         * What a piece of advice does.
-         *
-         * @param kind such as {@code second-instance}; any release may add some
-         * @param group empty for a change outside the groups
-         * @param lines those of the advice without the block of that group
-         * @param targets the names of the tasks or services that get the value; an empty name stands for the group
-         * @param value its delay or limit, if that depends on what was seen. A larger one covers a smaller one
-         */
-        public record Edit(
-                String kind, Optional<String> group, String lines, List<String> targets, Optional<Long> value) {
-            public Edit {
-                requireNonNull(kind, "kind");
-                requireNonNull(group, "group");
-                requireNonNull(lines, "lines");
-                targets = List.copyOf(targets);
-                requireNonNull(value, "value");
             }
         }
     }

@@ -1,9 +1,9 @@
 package io.nonet.junit;
 
+import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.nonet.cluster.Cluster;
 import io.nonet.cluster.testing.PartialMachine;
 import io.nonet.cluster.testing.StandingCluster;
 import io.nonet.observe.Bound;
@@ -31,9 +31,9 @@ class StallWatchTest {
 
     @BeforeEach
     void stall(@TempDir Path folder) {
-        Cluster cluster = StandingCluster.of(folder, node -> new Far(node, stalls));
+        RunningCluster cluster = StandingCluster.of(folder, node -> new Far(node, stalls));
         story = new Story(cluster.timeline());
-        watch = new StallWatch(cluster);
+        watch = new StallWatch(cluster, cluster.machines());
         stalls.set(1);
     }
 

@@ -101,7 +101,7 @@ public final class Samples {
                     Optional.of(Duration.ofMillis(20)),
                     Optional.empty(),
                     List.of(),
-                    List.of(new JobTried.Advice("update", "why", "update {}", Optional.empty(), Optional.empty())),
+                    List.of(new Advice("update", "why", "update {}", Optional.empty(), Optional.empty())),
                     Optional.empty()),
             new Observation.TestEnded("pays()", false, Optional.of("ShopTest.java:18"), "java.lang.AssertionError"),
             new Observation.CommandStarted(List.of("kill", "leader:consul")),

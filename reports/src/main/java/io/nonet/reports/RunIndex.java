@@ -4,7 +4,7 @@ import io.nonet.observe.internal.OutputFile;
 import io.nonet.observe.internal.OutputFormat;
 import io.nonet.observe.files.internal.RunFileException;
 import io.nonet.observe.internal.SummaryFile;
-import io.nonet.reports.internal.KnownRuns;
+import io.nonet.reports.model.internal.KnownRuns;
 import io.nonet.reports.internal.html.IndexView;
 import io.nonet.reports.internal.html.Page;
 import io.nonet.reports.internal.machine.JunitXml;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nonet.observe.FaultStage;
 import io.nonet.observe.Observation.RunFinished;
 import io.nonet.observe.Verdict;
-import io.nonet.reports.internal.KnownRuns;
+import io.nonet.reports.model.internal.KnownRuns;
 import io.nonet.reports.model.RunReader;
 import java.io.IOException;
 import java.io.RandomAccessFile;

@@ -8,7 +8,7 @@ import io.nonet.observe.Observation.RunFinished;
 import io.nonet.observe.Observation.StockDifference;
 import io.nonet.observe.Verdict;
 import io.nonet.reports.internal.machine.Markdown;
-import io.nonet.reports.model.Narrative;
+import io.nonet.reports.summary.internal.Narrative;
 import io.nonet.reports.model.RunReader;
 import io.nonet.reports.model.RunReport;
 import java.io.IOException;

@@ -29,7 +29,7 @@ import io.nonet.observe.Outcome;
 import io.nonet.observe.TimedObservation;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.RunFile;
-import io.nonet.observe.internal.VisibleText;
+import io.nonet.support.internal.VisibleText;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package io.nonet.scenarios;
 
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.chaos.link.Partition;
-import io.nonet.cluster.Cluster;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import io.nonet.junit.internal.Scenario;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
         name = "bridge",
         summary = "A leader stays when one follower is the only link between two halves.",
         typicalSeconds = 30)
-record BridgeScenario(Cluster cluster, Story story) implements ClusterStory {
+record BridgeScenario(RunningCluster cluster, Story story) implements ClusterStory {
     @Test
     @DisplayName("Consul keeps its leader when one follower links two halves")
     void consulsLeaderStays() {

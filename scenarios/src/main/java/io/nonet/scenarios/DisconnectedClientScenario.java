@@ -1,12 +1,11 @@
 package io.nonet.scenarios;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.Injection;
 import io.nonet.chaos.NetworkFault;
 import io.nonet.client.nomad.Allocation;
-import io.nonet.cluster.Cluster;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import io.nonet.junit.internal.Scenario;
@@ -44,7 +43,7 @@ import org.junit.jupiter.api.Test;
         name = "disconnected-client",
         summary = "Nomad replaces the tasks of an unreachable client, each exactly once.",
         typicalSeconds = 80)
-record DisconnectedClientScenario(Cluster cluster, Story story) implements ClusterStory {
+record DisconnectedClientScenario(RunningCluster cluster, Story story) implements ClusterStory {
     /** The numbers of the job's three tasks. */
     private static final List<Integer> EACH_ONCE = List.of(0, 1, 2);
     /** The command of the tasks. This number is used by these jobs only; the task's own number follows it. */
@@ -111,7 +110,7 @@ record DisconnectedClientScenario(Cluster cluster, Story story) implements Clust
             String jobId, String status, Duration delay, Bound stopped, Consumer<Allocation> checkOldTask) {
         NodeSpec client = clients().get(0);
         List<NodeSpec> others = without(client, clients());
-        Replacement replacement = Replacement.expected(cluster, story, delay);
+        Replacement replacement = Replacement.expected(cluster, cluster.systems(), story, delay);
         RunningJob job = step("run a job with a task on every client", () -> RunningJob.run(cluster, shipped(jobId)));
         premise("each task runs once", await("each task once", SOON), () -> requireEachOnce(job));
         Allocation oldTask = job.runningOn(client).get(0);
@@ -145,7 +144,7 @@ record DisconnectedClientScenario(Cluster cluster, Story story) implements Clust
 
     /** A client whose heartbeat is over 30 s late retries only every 30 to 60 s. Slower timers make the fault last that long. */
     private Bound afterLongSilence(Bound usual) {
-        return RunningCluster.of(cluster).systems().nomad().timers().clientGivenUp().toSeconds() <= 30
+        return cluster.systems().nomad().timers().clientGivenUp().toSeconds() <= 30
                 ? usual
                 : new Bound(usual.limit() + 60, "s", usual.formula() + " + 60 s between late heartbeats");
     }
@@ -190,7 +189,7 @@ record DisconnectedClientScenario(Cluster cluster, Story story) implements Clust
     /** The numbers of the tasks that run as processes on these nodes, in order, including those that Nomad does not know. */
     private List<Integer> taskProcesses(List<NodeSpec> nodes) {
         return nodes.stream()
-                .flatMap(node -> MachineProcess.matching(RunningCluster.of(cluster).machines().of(node), PROCESS).stream())
+                .flatMap(node -> MachineProcess.matching(cluster.machines().of(node), PROCESS).stream())
                 .map(MachineProcess::commandLine)
                 .map(line -> Integer.valueOf(line.substring(line.lastIndexOf(' ') + 1)))
                 .sorted()

@@ -1,5 +1,6 @@
 package io.nonet.scenarios;
 
+import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.NetworkFault;
@@ -9,8 +10,7 @@ import io.nonet.chaos.link.Scope.Protocols;
 import io.nonet.chaos.link.Scope.Services;
 import io.nonet.client.Member;
 import io.nonet.client.RaftServer;
-import io.nonet.cluster.internal.AgentSystem;
-import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import io.nonet.junit.internal.Scenario;
@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Test;
         name = "gossip",
         summary = "A leader without UDP stays; a leader without TCP is replaced.",
         typicalSeconds = 155)
-record GossipScenario(Cluster cluster, Story story) implements ClusterStory {
+record GossipScenario(RunningCluster cluster, Story story) implements ClusterStory {
     /** Each poll asks nine agents. */
     private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 

@@ -1,8 +1,8 @@
 package io.nonet.scenarios;
 
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.chaos.Injection;
 import io.nonet.chaos.ProcessFault.Action;
-import io.nonet.cluster.Cluster;
 import io.nonet.junit.Needs;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
         name = "leader-election",
         summary = "Servers replace a killed or frozen leader; acknowledged writes stay.",
         typicalSeconds = 50)
-public record LeaderElectionScenario(Cluster cluster, Story story) implements ClusterStory {
+record LeaderElectionScenario(RunningCluster cluster, Story story) implements ClusterStory {
     /** Writes to the old leader; the first one starts while it does not answer. */
     private static final int ENOUGH_ATTEMPTS = 3;
 
@@ -40,13 +40,13 @@ public record LeaderElectionScenario(Cluster cluster, Story story) implements Cl
     @DisplayName("Consul replaces a killed leader and loses no acknowledged write")
     @Tag("smoke")
     @Needs(consul = true)
-    public void consulElectsAnotherLeaderAndLosesNothing() {
+    void consulElectsAnotherLeaderAndLosesNothing() {
         loseLeader(RaftSteps.consul(cluster, story), Action.KILL);
     }
 
     @Test
     @DisplayName("Nomad replaces a killed leader and loses no acknowledged write")
-    public void nomadElectsAnotherLeaderAndLosesNothing() {
+    void nomadElectsAnotherLeaderAndLosesNothing() {
         loseLeader(RaftSteps.nomad(cluster, story), Action.KILL);
     }
 

@@ -1,14 +1,13 @@
 package io.nonet.scenarios;
 
 import io.nonet.jobs.internal.running.JobWaits;
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.Injection;
 import io.nonet.chaos.MachineFault;
 import io.nonet.client.nomad.Allocation;
-import io.nonet.cluster.internal.AgentSystem;
-import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.internal.AgentTimers;
 import io.nonet.cluster.internal.KnownDifference;
 import io.nonet.cluster.internal.TimingError;
@@ -44,16 +43,16 @@ import org.junit.jupiter.api.Test;
         name = "lost-machine",
         summary = "Losing one of three machines takes two servers and its tasks at once.",
         typicalSeconds = 120)
-record LostMachineScenario(Cluster cluster, Story story) implements ClusterStory {
+record LostMachineScenario(RunningCluster cluster, Story story) implements ClusterStory {
     private static final int COUNT = 3;
 
     @Test
     @DisplayName("the tasks of a lost follower's machine run elsewhere within a heartbeat's time")
     void aFollowersMachineIsLost() {
         RunningJob job = runOnEachMachine();
-        Replacement replacement = Replacement.expected(cluster, story);
+        Replacement replacement = Replacement.expected(cluster, cluster.systems(), story);
         NodeSpec lost = without(leader(Agent.NOMAD), clients()).get(0);
-        Bound bound = Replacement.bySameLeader(RunningCluster.of(cluster).systems().nomad().timers(), Duration.ZERO);
+        Bound bound = Replacement.bySameLeader(cluster.systems().nomad().timers(), Duration.ZERO);
         replacement.awaitHeartbeats(List.of(lost));
         lose(lost, injection -> {
             step(
@@ -70,7 +69,7 @@ record LostMachineScenario(Cluster cluster, Story story) implements ClusterStory
     void theLeadersMachineIsLost() {
         RunningJob job = runOnEachMachine();
         NodeSpec lost = leader(Agent.NOMAD);
-        AgentTimers timers = RunningCluster.of(cluster).systems().nomad().timers();
+        AgentTimers timers = cluster.systems().nomad().timers();
         Duration usual = Duration.ofSeconds(
                 Math.round(Replacement.bySameLeader(timers, Duration.ZERO).limit()));
         premise(
@@ -105,7 +104,7 @@ record LostMachineScenario(Cluster cluster, Story story) implements ClusterStory
         List<NodeSpec> others = without(lost, clients());
         List<RaftSteps> systems = List.of(RaftSteps.consul(cluster, story), RaftSteps.nomad(cluster, story));
         systems.forEach(raft -> raft.recordLeader(raft.leader()));
-        RunningCluster.of(cluster).clients().askServersOtherThan(lost);
+        cluster.clients().askServersOtherThan(lost);
         Map<RaftSteps, WriteTraffic> written = new LinkedHashMap<>();
         try (var injection = inject("cut the power of " + lost.name(), new MachineFault(lost.name()))) {
             premise("the machine is down", injection::awaitEffect);
@@ -117,8 +116,8 @@ record LostMachineScenario(Cluster cluster, Story story) implements ClusterStory
                     await(
                             "a failed member",
                             JobWaits.GET_HEALTHY.plus(
-                                    RunningCluster.of(cluster).systems().consul().timers().slack())),
-                    () -> assertThat(RunningCluster.of(cluster).systems().consul().members(others.get(0)))
+                                    cluster.systems().consul().timers().slack())),
+                    () -> assertThat(cluster.systems().consul().members(others.get(0)))
                             .noneMatch(member -> member.name().equals(lost.name()) && member.isAlive()));
             meanwhile.accept(injection);
             step("start the machine again", injection::heal);
@@ -151,7 +150,7 @@ record LostMachineScenario(Cluster cluster, Story story) implements ClusterStory
                 "each task has one process after the machine's return",
                 Safety.within(await("running tasks", JobWaits.GET_HEALTHY), () -> {
                     assertThat(nodes(job)).hasSize(COUNT);
-                    assertThat(RunningCluster.of(cluster).machines().all().stream()
+                    assertThat(cluster.machines().all().stream()
                                     .flatMap(machine -> MachineProcess.matching(machine, "sleep 86421").stream()))
                             .as("processes")
                             .hasSize(COUNT);

@@ -1,13 +1,12 @@
 package io.nonet.scenarios;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.NetworkFault;
 import io.nonet.client.RaftServer;
-import io.nonet.cluster.internal.AgentSystem;
-import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import io.nonet.junit.internal.Scenario;
@@ -43,7 +42,7 @@ import org.junit.jupiter.api.Test;
         name = "lost-quorum",
         summary = "Two of three servers have no quorum while one of them has no vote.",
         typicalSeconds = 120)
-record LostQuorumScenario(Cluster cluster, Story story) implements ClusterStory {
+record LostQuorumScenario(RunningCluster cluster, Story story) implements ClusterStory {
     /** How often autopilot checks the servers: {@code AutopilotInterval} in {@code agent/consul/config.go} and {@code nomad/config.go}. */
     private static final Duration AUTOPILOT_INTERVAL = Duration.ofSeconds(10);
 
@@ -136,7 +135,7 @@ record LostQuorumScenario(Cluster cluster, Story story) implements ClusterStory 
      */
     private List<String> names(AgentSystem system, NodeSpec asked, Predicate<RaftServer> filter) {
         Map<String, String> byAddress = system.servers().stream()
-                .collect(toMap(server -> RunningCluster.of(cluster).machines().of(server).address(), NodeSpec::name));
+                .collect(toMap(server -> cluster.machines().of(server).address(), NodeSpec::name));
         return system.configuration(asked).servers().stream()
                 .filter(filter)
                 .map(server -> server.address().substring(0, server.address().indexOf(':')))

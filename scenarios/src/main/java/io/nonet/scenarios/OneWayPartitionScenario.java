@@ -1,8 +1,8 @@
 package io.nonet.scenarios;
 
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.chaos.NetworkFault;
 import io.nonet.chaos.link.Partition;
-import io.nonet.cluster.Cluster;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import io.nonet.junit.internal.Scenario;
@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
         name = "one-way-partition",
         summary = "A leader that can only send, or only receive, is replaced.",
         typicalSeconds = 95)
-record OneWayPartitionScenario(Cluster cluster, Story story) implements ClusterStory {
+record OneWayPartitionScenario(RunningCluster cluster, Story story) implements ClusterStory {
     @Test
     @DisplayName("Consul replaces a leader that can only receive")
     void consulsMuteLeader() {

@@ -1,10 +1,10 @@
 package io.nonet.scenarios;
 
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.chaos.Injection;
 import io.nonet.chaos.NetworkFault;
 import io.nonet.chaos.link.Effect;
 import io.nonet.chaos.link.Scope;
-import io.nonet.cluster.Cluster;
 import io.nonet.junit.Needs;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
@@ -32,11 +32,11 @@ import org.junit.jupiter.api.Test;
         name = "partition",
         summary = "The majority works on without an isolated server and loses no write.",
         typicalSeconds = 110)
-public record PartitionScenario(Cluster cluster, Story story) implements ClusterStory {
+record PartitionScenario(RunningCluster cluster, Story story) implements ClusterStory {
     @Test
     @DisplayName("Consul replaces a leader whose packets are dropped")
     @Needs(consul = true)
-    public void consulsLeaderInABlackHole() {
+    void consulsLeaderInABlackHole() {
         isolateLeader(RaftSteps.consul(cluster, story), new Effect.Drop());
     }
 
@@ -49,7 +49,7 @@ public record PartitionScenario(Cluster cluster, Story story) implements Cluster
 
     @Test
     @DisplayName("Nomad replaces a leader whose packets are dropped")
-    public void nomadsLeaderInABlackHole() {
+    void nomadsLeaderInABlackHole() {
         isolateLeader(RaftSteps.nomad(cluster, story), new Effect.Drop());
     }
 

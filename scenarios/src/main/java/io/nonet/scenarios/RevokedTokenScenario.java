@@ -2,7 +2,7 @@ package io.nonet.scenarios;
 
 import io.nonet.jobs.internal.running.TrafficSender;
 import io.nonet.jobs.internal.running.JobWaits;
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,7 +12,6 @@ import io.nonet.client.consul.ConsulAcl;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.NomadClient;
-import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Service;
 import io.nonet.junit.Needs;
 import io.nonet.junit.NonetTest;
@@ -40,7 +39,7 @@ import org.junit.jupiter.api.Test;
         name = "revoked-token",
         summary = "Without its token nothing new starts or registers; what runs goes on.",
         typicalSeconds = 50)
-record RevokedTokenScenario(Cluster cluster, Story story) implements ClusterStory {
+record RevokedTokenScenario(RunningCluster cluster, Story story) implements ClusterStory {
     private static final int COUNT = 3;
     private static final int FORBIDDEN = 403;
     /** An agent in client mode trusts what it knows of a token for {@code acl.token_ttl}, 30 s. */
@@ -95,7 +94,7 @@ record RevokedTokenScenario(Cluster cluster, Story story) implements ClusterStor
                 () -> assertThat(running.healthy()).hasSize(2));
         List<String> before = running(old);
 
-        try (var traffic = TrafficSender.discovering(cluster, old.id())) {
+        try (var traffic = TrafficSender.discovering(cluster, cluster.machines(), old.id())) {
             revokeClientsTokens();
             long revoked = now();
             JobSpec fresh = webServers("new");
@@ -108,7 +107,7 @@ record RevokedTokenScenario(Cluster cluster, Story story) implements ClusterStor
                     "their clients log that Consul refuses them",
                     await("a refusal in the log", FORGOTTEN),
                     () -> assertThat(clients())
-                            .anyMatch(client -> RunningCluster.of(cluster).machines().of(client)
+                            .anyMatch(client -> cluster.machines().of(client)
                                     .log(Service.NOMAD, 50)
                                     .contains("ACL not found")));
             check(
@@ -126,7 +125,7 @@ record RevokedTokenScenario(Cluster cluster, Story story) implements ClusterStor
                 assertThat(traffic.failures()).isEmpty();
             });
 
-            step("create the tokens again", RunningCluster.of(cluster).systems().consul()::restoreTokens);
+            step("create the tokens again", cluster.systems().consul()::restoreTokens);
             check(
                     "the new service appears in Consul",
                     await("registered instances", JobWaits.GET_HEALTHY),
@@ -152,7 +151,7 @@ record RevokedTokenScenario(Cluster cluster, Story story) implements ClusterStor
                 String probe =
                         "curl -s -o /dev/null -w '%{http_code}' --header @/etc/nonet/consul-token-header --cacert $CONSUL_CACERT"
                                 + " --cert $CONSUL_CLIENT_CERT --key $CONSUL_CLIENT_KEY $CONSUL_HTTP_ADDR/v1/agent/services";
-                assertThat(RunningCluster.of(cluster).machines().of(client)
+                assertThat(cluster.machines().of(client)
                                 .exec(SOON, List.of("sh", "-c", probe))
                                 .stdout())
                         .as("status on %s", client.name())

@@ -1,9 +1,9 @@
 package io.nonet.scenarios;
 
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.chaos.NetworkFault;
 import io.nonet.chaos.link.Partition;
 import io.nonet.chaos.link.Way;
-import io.nonet.cluster.Cluster;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import io.nonet.junit.internal.Scenario;
@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
         name = "ring",
         summary = "A ring of servers has a leader only if its links work both ways.",
         typicalSeconds = 65)
-record RingScenario(Cluster cluster, Story story) implements ClusterStory {
+record RingScenario(RunningCluster cluster, Story story) implements ClusterStory {
     @Test
     @DisplayName("Consul keeps its leader when servers reach only their neighbours")
     void consulsLeaderStaysAmongNeighbours() {

@@ -1,12 +1,11 @@
 package io.nonet.scenarios;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.RaftStatistics;
-import io.nonet.cluster.internal.AgentSystem;
-import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.junit.Story;
 import io.nonet.observe.Bound;
@@ -59,7 +58,7 @@ final class RollingRestart implements ClusterStory {
 
     /** @param restartAll restarts or upgrades each agent between {@link #before} and {@link #checkRestarted} */
     static void underLoad(RaftSteps raft, Consumer<RollingRestart> restartAll) {
-        try (var workload = WorkloadSteps.begin(raft.cluster(), raft.story())) {
+        try (var workload = WorkloadSteps.begin(raft.cluster(), raft.cluster().machines(), raft.story())) {
             RunningJob web = workload.run("web", TASKS);
             Set<String> allocations = web.runningIds();
             Map<String, List<MachineProcess>> servers = webServers(raft);
@@ -83,7 +82,7 @@ final class RollingRestart implements ClusterStory {
         return raft.clients().stream()
                 .collect(toMap(
                         NodeSpec::name,
-                        client -> MachineProcess.matching(RunningCluster.of(raft.cluster()).machines().of(client), "nginx: master")));
+                        client -> MachineProcess.matching(raft.cluster().machines().of(client), "nginx: master")));
     }
 
     private static void whileClientsWrite(RaftSteps raft, Consumer<RollingRestart> restartAll) {
@@ -101,7 +100,7 @@ final class RollingRestart implements ClusterStory {
     }
 
     @Override
-    public Cluster cluster() {
+    public RunningCluster cluster() {
         return raft.cluster();
     }
 
@@ -156,6 +155,6 @@ final class RollingRestart implements ClusterStory {
     }
 
     private String process(NodeSpec node) {
-        return RunningCluster.of(cluster()).machines().of(node).services().processId(system.service());
+        return cluster().machines().of(node).services().processId(system.service());
     }
 }

@@ -1,6 +1,6 @@
 package io.nonet.scenarios;
 
-import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import io.nonet.junit.internal.Scenario;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
         name = "rolling-restart",
         summary = "Tasks and requests survive a rolling restart of all Nomad agents.",
         typicalSeconds = 25)
-record RollingRestartScenario(Cluster cluster, Story story) implements ClusterStory {
+record RollingRestartScenario(RunningCluster cluster, Story story) implements ClusterStory {
     @Test
     @DisplayName("restarting Nomad agent by agent stops no task")
     void nomadIsRestartedAgentByAgent() {

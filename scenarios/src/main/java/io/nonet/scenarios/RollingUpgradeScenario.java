@@ -1,9 +1,9 @@
 package io.nonet.scenarios;
 
+import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.cluster.internal.AgentSystem;
-import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.junit.Needs;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
@@ -36,7 +36,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
         name = "rolling-upgrade",
         summary = "Upgrading all agents one by one loses no write and fails no request.",
         typicalSeconds = 80)
-record RollingUpgradeScenario(Cluster cluster, Story story) implements ClusterStory {
+record RollingUpgradeScenario(RunningCluster cluster, Story story) implements ClusterStory {
     @Test
     @DisplayName("upgrading Consul agent by agent loses no write")
     @Tag("consul")

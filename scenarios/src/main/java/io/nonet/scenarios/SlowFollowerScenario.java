@@ -1,5 +1,6 @@
 package io.nonet.scenarios;
 
+import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.NetworkFault;
@@ -7,7 +8,6 @@ import io.nonet.chaos.link.Effect;
 import io.nonet.chaos.link.Scope;
 import io.nonet.chaos.link.Scope.Protocols;
 import io.nonet.chaos.link.Scope.Services;
-import io.nonet.cluster.Cluster;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import io.nonet.junit.internal.Scenario;
@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
         name = "slow-follower",
         summary = "A follower with slow links does not cause an election.",
         typicalSeconds = 30)
-record SlowFollowerScenario(Cluster cluster, Story story) implements ClusterStory {
+record SlowFollowerScenario(RunningCluster cluster, Story story) implements ClusterStory {
     private static final Duration LATENCY = Duration.ofMillis(300);
     /** How long writes go on. A follower without heartbeats becomes a candidate within 3; the leader learns of it a round trip later. */
     private static final int HEARTBEAT_TIMEOUTS = 8;

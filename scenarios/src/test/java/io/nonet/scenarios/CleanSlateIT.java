@@ -1,6 +1,6 @@
 package io.nonet.scenarios;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.Chaos;
@@ -94,7 +94,7 @@ class CleanSlateIT {
 
     @Test
     @Order(1)
-    void leavesThingsBehind(Cluster cluster, ConsulClient consul, NomadClient nomad) {
+    void leavesThingsBehind(RunningCluster cluster, ConsulClient consul, NomadClient nomad) {
         sharedName = cluster.name();
         nomad.jobs().run(nomad.jobs().parse(JOB, false));
         await().until(() -> nomad.allocations().list().stream()
@@ -119,23 +119,23 @@ class CleanSlateIT {
                         configuration.with(configuration.preemptionConfig().withServices(true)));
 
         NodeSpec client = cluster.topology().nomadClients().get(0);
-        RunningCluster.of(cluster).machines().of("consul-0")
+        cluster.machines().of("consul-0")
                 .run(Duration.ofSeconds(10), "no maintenance mode", List.of("consul", "maint", "-enable"));
-        RunningCluster.of(cluster).machines().of(client).services().stop(Service.DOCKERD);
-        RunningCluster.of(cluster).machines().of(client).services().killAndKeepDown(Service.CONSUL);
+        cluster.machines().of(client).services().stop(Service.DOCKERD);
+        cluster.machines().of(client).services().killAndKeepDown(Service.CONSUL);
         NodeStub other = nomad.nodes().list().stream()
                 .filter(node -> !node.name().equals(client.name()))
                 .findFirst()
                 .orElseThrow();
         nomad.nodes().setEligible(other.id(), false);
-        RunningCluster.of(cluster).machines().of(other.name()).services().pause(Service.DOCKERD);
-        RunningCluster.of(cluster).machines().of(cluster.topology().nomadServers().get(0)).services().stop(Service.LINK);
+        cluster.machines().of(other.name()).services().pause(Service.DOCKERD);
+        cluster.machines().of(cluster.topology().nomadServers().get(0)).services().stop(Service.LINK);
     }
 
     @Test
     @Order(2)
     void findsACleanClusterWithAllServicesRunning(
-            Cluster cluster, ConsulClient consul, NomadClient nomad, Timeline timeline) {
+            RunningCluster cluster, ConsulClient consul, NomadClient nomad, Timeline timeline) {
         assertThat(cluster.name()).as("the same cluster, not a fresh one").isEqualTo(sharedName);
         assertThat(timeline.snapshot().values(Step.class)).isEmpty();
         assertThat(timeline.snapshot().values(NodeState.class))
@@ -157,8 +157,8 @@ class CleanSlateIT {
         assertThat(consul.catalog().services()).containsOnlyKeys("consul", "nomad", "nomad-client");
         assertThat(nomad.nodes().list()).allMatch(NodeStub::isEligible);
         assertThat(cluster.topology().nomadClients())
-                .allMatch(client -> RunningCluster.of(cluster).machines().of(client).services().isRunning(Service.DOCKERD))
-                .noneMatch(client -> RunningCluster.of(cluster).machines().of(client).services().isPaused(Service.DOCKERD));
+                .allMatch(client -> cluster.machines().of(client).services().isRunning(Service.DOCKERD))
+                .noneMatch(client -> cluster.machines().of(client).services().isPaused(Service.DOCKERD));
         assertThat(consul.kv()
                         .acquire(
                                 "left/locked",
@@ -169,22 +169,22 @@ class CleanSlateIT {
 
     @Test
     @Order(3)
-    void leavesAMachineStopped(Cluster cluster) {
-        Machine machine = RunningCluster.of(cluster).machines().of("consul-0");
+    void leavesAMachineStopped(RunningCluster cluster) {
+        Machine machine = cluster.machines().of("consul-0");
         machine.exec(Duration.ofSeconds(10), List.of("sh", "-c", "kill 1"));
         await().until(() -> !machine.isUp());
     }
 
     @Test
     @Order(4)
-    void findsANewClusterInPlaceOfTheBrokenOne(Cluster cluster, Timeline timeline) {
+    void findsANewClusterInPlaceOfTheBrokenOne(RunningCluster cluster, Timeline timeline) {
         assertThat(cluster.name()).isNotEqualTo(sharedName);
         assertThat(timeline.snapshot().values(Step.class)).singleElement().satisfies(step -> {
             assertThat(step.stage()).isEqualTo(StepStage.FAILED);
             assertThat(step.error())
                     .hasValueSatisfying(error -> assertThat(error).contains("replaced", "consul-0"));
         });
-        assertThat(RunningCluster.of(cluster).readiness().check().problems()).isEmpty();
+        assertThat(cluster.readiness().check().problems()).isEmpty();
     }
 
     @Test
@@ -196,16 +196,16 @@ class CleanSlateIT {
 
     @Test
     @Order(6)
-    void findsItHealed(Cluster cluster) {
+    void findsItHealed(RunningCluster cluster) {
         assertThat(Chaos.on(cluster).active()).isEmpty();
-        assertThat(RunningCluster.of(cluster).readiness().check().problems()).isEmpty();
+        assertThat(cluster.readiness().check().problems()).isEmpty();
     }
 
     @Test
     @Order(7)
-    void leavesAClientThatHasLostItsData(Cluster cluster, NomadClient nomad) {
+    void leavesAClientThatHasLostItsData(RunningCluster cluster, NomadClient nomad) {
         sharedName = cluster.name();
-        Machine client = RunningCluster.of(cluster).machines().of("nomad-client-1");
+        Machine client = cluster.machines().of("nomad-client-1");
         client.services().killAndKeepDown(Service.NOMAD);
         client.run(Duration.ofSeconds(10), "cannot remove the data", List.of("rm", "-rf", "/var/lib/nomad/client"));
         client.services().revive(List.of(Service.NOMAD));
@@ -221,7 +221,7 @@ class CleanSlateIT {
 
     @Test
     @Order(9)
-    void leavesFilesInVolumes(Cluster cluster, @TempDir Path empty) {
+    void leavesFilesInVolumes(RunningCluster cluster, @TempDir Path empty) {
         String group = "volume \"own\" {\n type = \"host\"\n source = \"own\"\n}";
         RunningJob.run(
                 cluster,
@@ -239,7 +239,7 @@ class CleanSlateIT {
 
     @Test
     @Order(10)
-    void findsEmptyVolumesAndTheMachinesOwnFiles(Cluster cluster) {
+    void findsEmptyVolumesAndTheMachinesOwnFiles(RunningCluster cluster) {
         assertThat(cluster.name()).isEqualTo(sharedName);
         assertThat(onClients(cluster, FIND_FILES).lines()).containsOnly("/var/log/.left/behind");
         assertThat(onClients(cluster, "stat -c '%a %u' '/srv/my data' '/srv/my data/inner' /mnt/nonet-shared/all")
@@ -271,9 +271,9 @@ class CleanSlateIT {
         assertThat(cluster.name()).isNotEqualTo(sharedName);
     }
 
-    private static String onClients(Cluster cluster, String script) {
+    private static String onClients(RunningCluster cluster, String script) {
         return cluster.topology().nomadClients().stream()
-                .map(client -> RunningCluster.of(cluster).machines().of(client)
+                .map(client -> cluster.machines().of(client)
                         .run(Duration.ofSeconds(30), "the script failed", List.of("sh", "-c", script))
                         .strip())
                 .collect(Collectors.joining("\n"));

@@ -1,6 +1,6 @@
 package io.nonet.scenarios;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.agentfiles.internal.AgentFilesReader;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.nonet.client.internal.GoDuration;
-import io.nonet.cluster.Cluster;
 import io.nonet.junit.NonetExtension;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
@@ -126,12 +125,12 @@ class EverySettingIT {
 
     @ParameterizedTest
     @EnumSource
-    void eachSettingIsReportedAndAnotherValueIsFound(Agent agent, Cluster cluster) throws IOException {
+    void eachSettingIsReportedAndAnotherValueIsFound(Agent agent, RunningCluster cluster) throws IOException {
         NodeSpec node = cluster.topology().nodes().get(0);
         String command =
                 "curl -s --cacert /etc/nonet/tls/ca.pem --cert /etc/nonet/tls/node.pem --key /etc/nonet/tls/node-key.pem https://127.0.0.1:%d/v1/agent/self";
         JsonNode report = new JsonMapper()
-                .readTree(RunningCluster.of(cluster).machines().of(node)
+                .readTree(cluster.machines().of(node)
                         .exec(
                                 Duration.ofSeconds(30),
                                 List.of("sh", "-c", command.formatted(agent == Agent.CONSUL ? 8501 : 4646)))

@@ -1,7 +1,7 @@
 package io.nonet.scenarios;
 
 import io.nonet.jobs.internal.parse.JobParser;
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
@@ -154,7 +154,7 @@ class ExplainedFailureIT {
         }
 
         @Test
-        void crashes(Cluster cluster) {
+        void crashes(RunningCluster cluster) {
             cluster.timeline().keepSecret(List.of(PASSWORD));
             cluster.shell(cluster.node("leader:nomad")).run("nomad namespace apply team");
             run(
@@ -174,7 +174,7 @@ class ExplainedFailureIT {
 
         @Test
         @Timeout(10)
-        void isTooLarge(Cluster cluster) {
+        void isTooLarge(RunningCluster cluster) {
             run(cluster, "default", "large", "", 100_000_000, "true");
 
             Polling.await("an allocation", LIMIT)
@@ -182,7 +182,7 @@ class ExplainedFailureIT {
         }
 
         @Test
-        void hasFailingChecks(Cluster cluster) {
+        void hasFailingChecks(RunningCluster cluster) {
             for (String provider : List.of("consul", "nomad")) {
                 String service = """
                         network {
@@ -229,11 +229,11 @@ class ExplainedFailureIT {
         }
 
         @Test
-        void switchesNomadOff(Cluster cluster) {
+        void switchesNomadOff(RunningCluster cluster) {
             run(cluster, "default", "quiet", "", 32, "echo hello; exec sleep 600");
             NodeSpec node = cluster.leaders().nomad();
             Polling.await("its output", LIMIT)
-                    .until(() -> RunningCluster.of(cluster).machines().of(node)
+                    .until(() -> cluster.machines().of(node)
                             .exec(
                                     LIMIT,
                                     List.of("sh", "-c", "grep -q hello /var/lib/nomad/alloc/*/alloc/logs/app.stdout.0"))
@@ -243,7 +243,7 @@ class ExplainedFailureIT {
             cluster.nomad().jobs().list();
         }
 
-        private static void run(Cluster cluster, String namespace, String job, String more, int memory, String script) {
+        private static void run(RunningCluster cluster, String namespace, String job, String more, int memory, String script) {
             String hcl = """
                     job "%s" {
                       namespace   = "%s"
@@ -266,7 +266,7 @@ class ExplainedFailureIT {
                       }
                     }
                     """.formatted(job, namespace, more, script, memory);
-            cluster.nomad().inNamespace(namespace).jobs().run(JobParser.of(new JobFile(job + ".nomad.hcl", hcl)).parse(cluster));
+            cluster.nomad().inNamespace(namespace).jobs().run(JobParser.of(new JobFile(job + ".nomad.hcl", hcl)).parse(cluster, cluster.directory(), cluster.machines(), cluster.systems()));
         }
     }
 }

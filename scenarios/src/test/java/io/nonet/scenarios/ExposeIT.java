@@ -1,6 +1,6 @@
 package io.nonet.scenarios;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -122,7 +122,7 @@ class ExposeIT {
 
     @Test
     @Order(1)
-    void allKindsOfTasksReachItUntilItIsCutOff(Cluster cluster) {
+    void allKindsOfTasksReachItUntilItIsCutOff(RunningCluster cluster) {
         db = OwnContainer.start(cluster);
         InetSocketAddress address = cluster.expose("db", db, 5432);
         RunningJob.deploy(cluster, callers(cluster));
@@ -145,7 +145,7 @@ class ExposeIT {
 
     @Test
     @Order(2)
-    void theResetRemovesItAndTwoServicesShareAPortThatIsAllTheyOpen(Cluster cluster) {
+    void theResetRemovesItAndTwoServicesShareAPortThatIsAllTheyOpen(RunningCluster cluster) {
         assertThat(cluster.consul().catalog().service("db")).isEmpty();
         assertThat(onClient(cluster, "nft list ruleset; cat /etc/nonet/link/rules.nft")
                         .stdout())
@@ -156,7 +156,7 @@ class ExposeIT {
                         .withLabelFilter(Map.of(Labels.CLUSTER, cluster.name()))
                         .exec())
                 .as("the nodes and the relay")
-                .hasSize(RunningCluster.of(cluster).machines().all().size() + 1);
+                .hasSize(cluster.machines().all().size() + 1);
 
         int port = payments.getAddress().getPort();
         InetSocketAddress address = cluster.expose("db", db, 5432);
@@ -194,9 +194,9 @@ class ExposeIT {
 
     @Test
     @Order(3)
-    void isolatingAServiceOfAServerFailsItsChecks(Cluster cluster) {
+    void isolatingAServiceOfAServerFailsItsChecks(RunningCluster cluster) {
         NodeSpec server = cluster.node("consul-0");
-        Machine machine = RunningCluster.of(cluster).machines().of(server);
+        Machine machine = cluster.machines().of(server);
         cluster.shell(server).write("/tmp/own.conf", "events {} http { server { listen 7000; return 200; } }");
         cluster.shell(server).run("nginx -c /tmp/own.conf");
         for (String host : List.of(machine.address(), "127.0.0.1")) {
@@ -218,7 +218,7 @@ class ExposeIT {
     /** Last, since the reset does not undo a new node. */
     @Test
     @Order(4)
-    void nodesReachItThatWereOffOrComeLater(Cluster cluster) {
+    void nodesReachItThatWereOffOrComeLater(RunningCluster cluster) {
         InetSocketAddress address;
         try (Injection off = Chaos.on(cluster).powerOff(cluster.node(CLIENT))) {
             address = cluster.expose("payments", payments.getAddress().getPort());
@@ -227,14 +227,14 @@ class ExposeIT {
         String target = address.getHostString() + ":" + address.getPort();
         assertThat(get(cluster, CLIENT, target)).isEqualTo("paid");
 
-        RunningCluster.of(cluster).readiness().check().await(LIMIT);
+        cluster.readiness().check().await(LIMIT);
         NodeSpec added = NodeChanges.on(cluster).add(Role.NOMAD_CLIENT);
         assertThat(get(cluster, added.name(), target)).isEqualTo("paid");
         assertThat(get(cluster, CLIENT, target)).isEqualTo("paid");
     }
 
-    private static JobFile callers(Cluster cluster) {
-        ProgramImage.load(cluster, IMAGE, "/usr/bin/curl");
+    private static JobFile callers(RunningCluster cluster) {
+        ProgramImage.load(cluster, cluster.machines(), IMAGE, "/usr/bin/curl");
         String template = """
                 template {
                   destination = "local/db"
@@ -269,7 +269,7 @@ class ExposeIT {
                         TASK.formatted("bridge", "raw_exec", CURL)));
     }
 
-    private static void awaitLastLines(Cluster cluster, String start) {
+    private static void awaitLastLines(RunningCluster cluster, String start) {
         String logs = "/var/lib/nomad/alloc/*/alloc/logs/*.stdout.0";
         await(() -> assertThat(
                         onClient(cluster, "tail -q -n 1 " + logs).stdout().lines())
@@ -277,15 +277,15 @@ class ExposeIT {
                 .allMatch(line -> line.startsWith(start)));
     }
 
-    private static String get(Cluster cluster, String node, String target) {
-        return RunningCluster.of(cluster).machines().of(node)
+    private static String get(RunningCluster cluster, String node, String target) {
+        return cluster.machines().of(node)
                 .exec(LIMIT, List.of("curl", "-s", "-m", "5", target))
                 .stdout()
                 .strip();
     }
 
-    private static ExecResult onClient(Cluster cluster, String script) {
-        return RunningCluster.of(cluster).machines().of(CLIENT).exec(LIMIT, List.of("sh", "-c", script));
+    private static ExecResult onClient(RunningCluster cluster, String script) {
+        return cluster.machines().of(CLIENT).exec(LIMIT, List.of("sh", "-c", script));
     }
 
     private static void await(ThrowingRunnable assertion) {

@@ -1,6 +1,6 @@
 package io.nonet.scenarios;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import static io.nonet.observe.Observation.Fault.ENDED_EARLY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -30,7 +30,6 @@ import io.nonet.client.ApiUnreachableException;
 import io.nonet.client.MemberStatus;
 import io.nonet.client.consul.ConsulClient;
 import io.nonet.client.nomad.NomadClient;
-import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
@@ -70,23 +69,23 @@ class FaultsIT {
     private static final NetworkFault SLOW =
             NetworkFault.of(TWO_NODES, TCP, new Effect.Latency(Duration.ofMillis(100), Duration.ZERO));
 
-    private final Cluster cluster;
+    private final RunningCluster cluster;
     private final Chaos chaos;
 
-    FaultsIT(Cluster cluster) {
+    FaultsIT(RunningCluster cluster) {
         this.cluster = cluster;
         this.chaos = Chaos.on(cluster);
     }
 
     @AfterEach
     void awaitReady() {
-        RunningCluster.of(cluster).readiness().check().recover(READY_AGAIN);
+        cluster.readiness().check().recover(READY_AGAIN);
     }
 
     @Test
     void awaitEffectFailsWhenTheFaultIsGone() {
         try (Injection cut = chaos.inject(CUT)) {
-            new LinkControl(cluster).force(Map.of());
+            new LinkControl(cluster, cluster.machines()).force(Map.of());
 
             assertThatThrownBy(cut::awaitEffect)
                     .isInstanceOf(VacuousFaultException.class)
@@ -103,13 +102,13 @@ class FaultsIT {
     void aWaitGivesAnAgentTheTimeToRestoreItsNodeInTheCatalog() {
         Awaitility.await("the catalog lacks a node").atMost(READY_AGAIN).untilAsserted(() -> {
             cluster.consul().catalog().deregister("nomad-client-0");
-            assertThat(RunningCluster.of(cluster).readiness().check().problems())
+            assertThat(cluster.readiness().check().problems())
                     .singleElement()
                     .asString()
                     .contains("nomad-client-0");
         });
 
-        assertThat(RunningCluster.of(cluster).readiness().check().heal(Duration.ofSeconds(10)))
+        assertThat(cluster.readiness().check().heal(Duration.ofSeconds(10)))
                 .as("the time without any help")
                 .isPresent();
 
@@ -120,10 +119,10 @@ class FaultsIT {
     @Test
     void recordsThatAFaultEndedBeforeItWasHealed() {
         ProcessFault pause = new ProcessFault("nomad-client-1", Service.NOMAD, ProcessFault.Action.PAUSE);
-        Runnable resume = () -> RunningCluster.of(cluster).machines().of("nomad-client-1").services().resume(Service.NOMAD);
+        Runnable resume = () -> cluster.machines().of("nomad-client-1").services().resume(Service.NOMAD);
 
         assertThat(healedAfter(CUT, () -> {})).containsExactly("healed");
-        assertThat(healedAfter(CUT, () -> new LinkControl(cluster).force(Map.of())))
+        assertThat(healedAfter(CUT, () -> new LinkControl(cluster, cluster.machines()).force(Map.of())))
                 .containsExactly(ENDED_EARLY);
         assertThat(healedAfter(pause, resume)).containsExactly(ENDED_EARLY);
     }
@@ -145,7 +144,7 @@ class FaultsIT {
 
     @Test
     void awaitHealedFailsWhenTheFaultIsStillThere() {
-        LinkControl links = new LinkControl(cluster);
+        LinkControl links = new LinkControl(cluster, cluster.machines());
         try (Injection slow = chaos.inject(SLOW)) {
             slow.heal();
             links.force(Map.of("stays", SLOW.links()));
@@ -236,7 +235,7 @@ class FaultsIT {
 
     @Test
     void onlyNonetsOwnCommandsControlToxiproxy() {
-        Machine client = RunningCluster.of(cluster).machines().of("nomad-client-0");
+        Machine client = cluster.machines().of("nomad-client-0");
         String own = "curl -fs -m 2 http://127.0.0.1:8474/proxies";
         String byAddress = own.replace("127.0.0.1", client.address());
 
@@ -250,7 +249,7 @@ class FaultsIT {
         }
         // The packet filter takes a container beside the cluster for the host.
         try (SideContainer beside = SideContainer.start(
-                cluster, "stranger", List.of(), List.of("sh", "-c", byAddress + "; echo code $?; exec sleep 60"))) {
+                cluster, cluster.provisioner(), cluster.machines(), "stranger", List.of(), List.of("sh", "-c", byAddress + "; echo code $?; exec sleep 60"))) {
             Awaitility.await().atMost(COMMAND).until(() -> beside.log().contains("code"));
             assertThat(beside.log()).isEqualToIgnoringWhitespace("code 28");
         }
@@ -260,7 +259,7 @@ class FaultsIT {
     void restartsAHangingToxiproxy() {
         try (Injection cut = chaos.inject(CUT)) {
             cut.awaitEffect();
-            RunningCluster.of(cluster).machines().of("consul-1").services().pause(Service.LINK);
+            cluster.machines().of("consul-1").services().pause(Service.LINK);
 
             cut.heal();
 
@@ -270,7 +269,7 @@ class FaultsIT {
 
     @Test
     void aMachineKeepsItsAddressAndFiles() {
-        Machine machine = RunningCluster.of(cluster).machines().of("consul-2");
+        Machine machine = cluster.machines().of("consul-2");
         String address = machine.address();
         machine.exec(COMMAND, List.of("cp", "/etc/hostname", "/var/lib/consul/kept"));
         machine.run(COMMAND, "cannot write to /run", List.of("touch", "/run/forgotten"));
@@ -279,7 +278,7 @@ class FaultsIT {
             down.heal();
             assertThat(down.awaitHealed()).contains(address);
         }
-        RunningCluster.of(cluster).readiness().check().recover(READY_AGAIN);
+        cluster.readiness().check().recover(READY_AGAIN);
         assertThat(machine.exec(COMMAND, List.of("ls", "/run")).stdout())
                 .contains("lock")
                 .doesNotContain("forgotten");
@@ -293,10 +292,10 @@ class FaultsIT {
     void aConnectionToADeadMachineFailsSoon() {
         // An attempt ends after two SYNs, 3 s. Some attempts by gossip may come first.
         Duration limit = Duration.ofSeconds(3).multipliedBy(4);
-        String dead = RunningCluster.of(cluster).machines().of("nomad-client-0").address();
+        String dead = cluster.machines().of("nomad-client-0").address();
         try (Injection down = chaos.inject(new MachineFault("nomad-client-0"))) {
             // Right after the injection: later the kernel itself reports that there is no route.
-            ExecResult probe = RunningCluster.of(cluster).machines().of("nomad-server-0")
+            ExecResult probe = cluster.machines().of("nomad-server-0")
                     .exec(
                             limit.plus(COMMAND),
                             List.of(PROBE, Long.toString(limit.toMillis()), "close:" + dead + ":8301"));
@@ -310,14 +309,14 @@ class FaultsIT {
     /** Otherwise Nomad's client could kill a new process that has the id of one of its old plugins. */
     @Test
     void aRestartedClientUsesOtherProcessIds() {
-        Machine machine = RunningCluster.of(cluster).machines().of("nomad-client-2");
+        Machine machine = cluster.machines().of("nomad-client-2");
         long before = processId(machine);
         try (Injection down = chaos.inject(new MachineFault("nomad-client-2"))) {
             down.awaitEffect();
             down.heal();
             down.awaitHealed();
         }
-        RunningCluster.of(cluster).readiness().check().recover(READY_AGAIN);
+        cluster.readiness().check().recover(READY_AGAIN);
 
         long range = Long.parseLong(sh(machine, "cat /proc/sys/kernel/pid_max"));
         assertThat(Math.abs(processId(machine) - before)).isGreaterThan(range / 4);
@@ -325,9 +324,9 @@ class FaultsIT {
 
     @Test
     void healAllFindsFaultsThatNobodyRecorded() {
-        RunningCluster.of(cluster).machines().of("consul-0").services().pause(Service.CONSUL);
-        RunningCluster.of(cluster).machines().of("nomad-server-0").services().killAndKeepDown(Service.NOMAD);
-        RunningCluster.of(cluster).machines().of("consul-1").powerOff();
+        cluster.machines().of("consul-0").services().pause(Service.CONSUL);
+        cluster.machines().of("nomad-server-0").services().killAndKeepDown(Service.NOMAD);
+        cluster.machines().of("consul-1").powerOff();
 
         Healed healed = chaos.healAll();
 
@@ -340,7 +339,7 @@ class FaultsIT {
     /** Each round gives a command another chance to begin at the very moment of the cut. */
     @Test
     void aPowerCutEndsCommandsThatAreJustBeginning() {
-        Machine machine = RunningCluster.of(cluster).machines().of("nomad-client-0");
+        Machine machine = cluster.machines().of("nomad-client-0");
         for (int round = 0; round < 3; round++) {
             var begun = new AtomicInteger();
             List<CompletableFuture<Void>> callers = Stream.generate(() -> CompletableFuture.runAsync(
@@ -375,8 +374,8 @@ class FaultsIT {
                 Injection full = chaos.inject(new DiskFault("consul-1", Service.CONSUL, DiskFault.Failure.FULL))) {
             frozen.awaitEffect();
             full.awaitEffect();
-            RunningCluster.of(cluster).machines().of("consul-0").powerOff();
-            RunningCluster.of(cluster).machines().of("consul-1").powerOff();
+            cluster.machines().of("consul-0").powerOff();
+            cluster.machines().of("consul-1").powerOff();
 
             Healed healed = chaos.healAll();
 
@@ -398,10 +397,10 @@ class FaultsIT {
                     .hasSize(4)
                     .noneMatch(Drift::lost);
 
-            RunningCluster.of(cluster).machines().of("nomad-server-0").services().start(Service.NOMAD);
-            RunningCluster.of(cluster).machines().of("nomad-client-0").services().resume(Service.NOMAD);
-            sh(RunningCluster.of(cluster).machines().of("consul-1"), "kill -s KILL -- -$(cat /run/nonet-disk-consul.pid)");
-            RunningCluster.of(cluster).machines().of("consul-2").powerOn();
+            cluster.machines().of("nomad-server-0").services().start(Service.NOMAD);
+            cluster.machines().of("nomad-client-0").services().resume(Service.NOMAD);
+            sh(cluster.machines().of("consul-1"), "kill -s KILL -- -$(cat /run/nonet-disk-consul.pid)");
+            cluster.machines().of("consul-2").powerOn();
 
             Awaitility.await("nodes that have lost their faults")
                     .atMost(READY_AGAIN)
@@ -416,7 +415,7 @@ class FaultsIT {
         try (Injection cut = chaos.inject(
                 NetworkFault.of(TWO_NODES, new Scope(Scope.Protocols.UDP, Scope.Services.ALL), new Effect.Drop()))) {
             cut.awaitEffect();
-            Files.delete(RunningCluster.of(cluster).directory().faults());
+            Files.delete(cluster.directory().faults());
 
             // Only one of the two nodes drops the datagrams.
             List<String> adrift = new FaultInjector(cluster).adrift();
@@ -435,7 +434,7 @@ class FaultsIT {
             disk.awaitEffect();
             files.awaitEffect();
             starved.awaitEffect();
-            Files.delete(RunningCluster.of(cluster).directory().faults());
+            Files.delete(cluster.directory().faults());
 
             // A server may exit when it cannot write, and is then also reported as down.
             assertThat(chaos.healAll().leftovers())
@@ -474,7 +473,7 @@ class FaultsIT {
 
     @Test
     void aHealedDockerEngineAnswers() {
-        Machine client = RunningCluster.of(cluster).machines().of("nomad-client-0");
+        Machine client = cluster.machines().of("nomad-client-0");
         for (Action action : List.of(Action.KILL, Action.PAUSE)) {
             try (Injection injection = chaos.inject(new ProcessFault("nomad-client-0", Service.DOCKERD, action))) {
                 assertThat(injection.awaitEffect()).endsWith("no answer");
@@ -497,7 +496,7 @@ class FaultsIT {
 
     @Test
     void restoresTheLimitOfOpenFiles() {
-        Machine machine = RunningCluster.of(cluster).machines().of("consul-1");
+        Machine machine = cluster.machines().of("consul-1");
         String limit = "grep 'open files' /proc/$(cat /etc/service/consul/supervise/pid)/limits";
         String before = sh(machine, limit);
         try (Injection full = chaos.inject(new OpenFilesFault("consul-1", Agent.CONSUL))) {
@@ -510,7 +509,7 @@ class FaultsIT {
 
     @Test
     void cpuStarvationAlsoSlowsTheRestartedAgent() {
-        Machine machine = RunningCluster.of(cluster).machines().of("nomad-server-1");
+        Machine machine = cluster.machines().of("nomad-server-1");
         try (Injection starved = chaos.inject(new CpuStarvationFault("nomad-server-1", Agent.NOMAD))) {
             assertThat(starved.awaitEffect()).matches("stopped at (4\\d|50) of 50 looks, .*");
             machine.services().kill(Service.NOMAD);

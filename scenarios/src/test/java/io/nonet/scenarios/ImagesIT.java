@@ -1,6 +1,6 @@
 package io.nonet.scenarios;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.jobs.internal.prepare.JobPreparation;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -83,8 +83,8 @@ class ImagesIT {
     }
 
     @Test
-    void aClientGetsAnImageAgainOnlyOnceItWasRebuilt(Cluster cluster) throws IOException, InterruptedException {
-        ClusterImages clients = ClusterImages.of(cluster);
+    void aClientGetsAnImageAgainOnlyOnceItWasRebuilt(RunningCluster cluster) throws IOException, InterruptedException {
+        ClusterImages clients = ClusterImages.of(cluster, cluster.machines());
 
         build(cluster, "first");
         assertThat(clients.provide(ClusterImages.name(image))).isTrue();
@@ -97,10 +97,10 @@ class ImagesIT {
     }
 
     @Test
-    void aClientRunsTheStoresLayersAndCannotChangeThem(Cluster cluster) throws IOException, InterruptedException {
-        Machine client = RunningCluster.of(cluster).machines().of("node-0");
+    void aClientRunsTheStoresLayersAndCannotChangeThem(RunningCluster cluster) throws IOException, InterruptedException {
+        Machine client = cluster.machines().of("node-0");
         buildLayers(cluster);
-        assertThat(ClusterImages.of(cluster).provide(ClusterImages.name(image))).isTrue();
+        assertThat(ClusterImages.of(cluster, cluster.machines()).provide(ClusterImages.name(image))).isTrue();
         String top = topLayer(client);
 
         assertThat(top).startsWith("/var/lib/nonet-store/");
@@ -111,16 +111,16 @@ class ImagesIT {
         assertThat(printedBy(cluster)).isEqualTo(LAYERED);
 
         run(client, "docker rmi \"$0\" \"$0:copy\"");
-        ClusterImages.of(cluster).provide(ClusterImages.name(image));
+        ClusterImages.of(cluster, cluster.machines()).provide(ClusterImages.name(image));
         assertThat(printedBy(cluster)).isEqualTo(LAYERED);
     }
 
     @Test
-    void aClientSeesNoImageOfAnotherProject(Cluster cluster, @TempDir Path otherProject)
+    void aClientSeesNoImageOfAnotherProject(RunningCluster cluster, @TempDir Path otherProject)
             throws IOException, InterruptedException {
         buildLayers(cluster);
         List<String> search = List.of("grep", "-rlF", "--include=name", image, "/var/lib/nonet-store");
-        Machine client = RunningCluster.of(cluster).machines().of("node-0");
+        Machine client = cluster.machines().of("node-0");
 
         try (HostImages host = HostImages.open()) {
             ImageStore.reserve(
@@ -133,15 +133,15 @@ class ImagesIT {
                     });
         }
 
-        ClusterImages.of(cluster).provide(ClusterImages.name(image));
+        ClusterImages.of(cluster, cluster.machines()).provide(ClusterImages.name(image));
         assertThat(client.exec(LIMIT, search).stdout()).isNotEmpty();
     }
 
     @Test
-    void aClientThatIsOffKeepsItsImage(Cluster cluster) throws IOException, InterruptedException {
-        Machine client = RunningCluster.of(cluster).machines().of("node-0");
+    void aClientThatIsOffKeepsItsImage(RunningCluster cluster) throws IOException, InterruptedException {
+        Machine client = cluster.machines().of("node-0");
         buildLayers(cluster);
-        ClusterImages.of(cluster).provide(ClusterImages.name(image));
+        ClusterImages.of(cluster, cluster.machines()).provide(ClusterImages.name(image));
 
         client.powerOff();
         try {
@@ -153,17 +153,17 @@ class ImagesIT {
             client.powerOn();
         }
 
-        RunningCluster.of(cluster).readiness().check().recover(Polling.READY_AGAIN);
+        cluster.readiness().check().recover(Polling.READY_AGAIN);
         assertThat(printedBy(cluster)).isEqualTo(LAYERED);
     }
 
     @Test
-    void anImageThatIsUnpackedAheadIsInUseUntilItIsReleased(Cluster cluster) throws IOException, InterruptedException {
+    void anImageThatIsUnpackedAheadIsInUseUntilItIsReleased(RunningCluster cluster) throws IOException, InterruptedException {
         buildLayers(cluster);
 
         try (HostImages host = HostImages.open()) {
             ImageStore.reserve(
-                    RunningCluster.of(cluster).directory().path().resolve("../.."),
+                    cluster.directory().path().resolve("../.."),
                     host,
                     List.of(host.find(ClusterImages.name(image)).orElseThrow()),
                     () -> assertThat(isInUse()).isTrue());
@@ -178,10 +178,10 @@ class ImagesIT {
     }
 
     @Test
-    void aDamagedLayerIsUnpackedAgain(Cluster cluster) throws IOException, InterruptedException {
-        Machine client = RunningCluster.of(cluster).machines().of("node-0");
+    void aDamagedLayerIsUnpackedAgain(RunningCluster cluster) throws IOException, InterruptedException {
+        Machine client = cluster.machines().of("node-0");
         buildLayers(cluster);
-        ClusterImages.of(cluster).provide(ClusterImages.name(image));
+        ClusterImages.of(cluster, cluster.machines()).provide(ClusterImages.name(image));
         shell(
                 "docker run --rm --network=none --volume \"$1:/var/lib/nonet-store\" --entrypoint rm"
                         + " \"$(docker inspect --format '{{.Image}}' \"$2\")\" \"$3/data/own\"",
@@ -190,13 +190,13 @@ class ImagesIT {
                 topLayer(client));
         run(client, "docker rmi \"$0\" \"$0:copy\"");
 
-        ClusterImages.of(cluster).provide(ClusterImages.name(image));
+        ClusterImages.of(cluster, cluster.machines()).provide(ClusterImages.name(image));
 
         assertThat(printedBy(cluster)).isEqualTo(LAYERED);
     }
 
     @Test
-    void severalCommandsAtOnceReadAnImageOnce(Cluster cluster) throws IOException, InterruptedException {
+    void severalCommandsAtOnceReadAnImageOnce(RunningCluster cluster) throws IOException, InterruptedException {
         buildLayers(cluster);
         Set<Integer> readers = ConcurrentHashMap.newKeySet();
 
@@ -205,7 +205,7 @@ class ImagesIT {
                 ImageStore.provide(
                         host,
                         host.find(ClusterImages.name(image)).orElseThrow(),
-                        List.of(RunningCluster.of(cluster).machines().of("node-0")),
+                        List.of(cluster.machines().of("node-0")),
                         words -> {
                             if (words.endsWith("MB sent")) {
                                 readers.add(command);
@@ -215,14 +215,14 @@ class ImagesIT {
         });
 
         assertThat(readers).hasSize(1);
-        ClusterImages.of(cluster).provide(ClusterImages.name(image));
+        ClusterImages.of(cluster, cluster.machines()).provide(ClusterImages.name(image));
         assertThat(printedBy(cluster)).isEqualTo(LAYERED);
     }
 
     /** As droplets and the clients of earlier releases get it. */
     @Test
-    void aCopyHasTheSameFiles(Cluster cluster) throws IOException, InterruptedException {
-        Machine client = RunningCluster.of(cluster).machines().of("node-0");
+    void aCopyHasTheSameFiles(RunningCluster cluster) throws IOException, InterruptedException {
+        Machine client = cluster.machines().of("node-0");
         buildLayers(cluster);
 
         try (HostImages host = HostImages.open()) {
@@ -235,7 +235,7 @@ class ImagesIT {
     }
 
     @Test
-    void aJobRunsWithTheLatestImageWhoseNameHasVariables(Cluster cluster) throws IOException, InterruptedException {
+    void aJobRunsWithTheLatestImageWhoseNameHasVariables(RunningCluster cluster) throws IOException, InterruptedException {
         build(cluster, "done");
         String name = "${NOMAD_META_image}:${attr.kernel.name}";
         shell("docker tag \"$1\" \"$1:linux\"", image);
@@ -253,7 +253,7 @@ class ImagesIT {
     }
 
     @Test
-    void aPullThatFailsOnAClientIsNotTheJobsFailure(Cluster cluster) {
+    void aPullThatFailsOnAClientIsNotTheJobsFailure(RunningCluster cluster) {
         JobFile file = job("${FROM_TEMPLATE}", """
                 template {
                   data        = "FROM_TEMPLATE=127.0.0.1:1/shop:1"
@@ -305,8 +305,8 @@ class ImagesIT {
                 .strip();
     }
 
-    private String printedBy(Cluster cluster) {
-        return RunningCluster.of(cluster).machines().of("node-0")
+    private String printedBy(RunningCluster cluster) {
+        return cluster.machines().of("node-0")
                 .run(LIMIT, "cannot run the image", List.of("docker", "run", "--rm", "--network=none", image))
                 .strip();
     }

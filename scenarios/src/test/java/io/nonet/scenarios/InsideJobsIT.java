@@ -1,5 +1,6 @@
 package io.nonet.scenarios;
 
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.jobs.internal.parse.JobParser;
 import static io.nonet.scenarios.ShellJob.SLEEP;
 import static io.nonet.scenarios.workload.Polling.SOON;
@@ -67,15 +68,15 @@ class InsideJobsIT {
     }
 
     @Test
-    void aContainerHasThemToo(Cluster cluster) {
-        ProgramImage.load(cluster, "nonet/shell:1", "/usr/bin/dash");
+    void aContainerHasThemToo(RunningCluster cluster) {
+        ProgramImage.load(cluster, cluster.machines(), "nonet/shell:1", "/usr/bin/dash");
         String text = new ShellJob("boxed", "docker", "", "", "echo one > /local/note; echo out; read never")
                 .file()
                 .hcl()
                 .replace(
                         "command = \"/bin/sh\"",
                         "image = \"nonet/shell:1\"\ninteractive = true\nentrypoint = [\"/usr/bin/dash\"]");
-        RunningJob job = RunningJob.run(cluster, JobParser.of(new JobFile("boxed.nomad.hcl", text)).parse(cluster));
+        RunningJob job = RunningJob.run(cluster, JobParser.of(new JobFile("boxed.nomad.hcl", text)).parse(cluster, cluster.directory(), cluster.machines(), cluster.systems()));
 
         await("its output", SOON).until(job::logs, "out\n"::equals);
         assertThat(job.file("local/note")).isEqualTo("one\n");

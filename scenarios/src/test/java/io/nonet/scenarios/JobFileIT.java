@@ -1,12 +1,11 @@
 package io.nonet.scenarios;
 
 import io.nonet.jobs.internal.parse.JobParser;
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.client.nomad.JobSpec;
-import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.junit.NonetExtension;
 import io.nonet.scenarios.workload.JobFile;
@@ -50,30 +49,30 @@ class JobFileIT {
     private Path folder;
 
     @Test
-    void aGivenVariableBeatsItsFileAndMustBeDeclared(Cluster cluster) throws IOException {
+    void aGivenVariableBeatsItsFileAndMustBeDeclared(RunningCluster cluster) throws IOException {
         Files.writeString(folder.resolve("app.conf"), "any");
         Path variables = Files.writeString(folder.resolve("more.hcl"), "command = \"sleep\"\ncount = 7\n");
         JobFile file = JobFile.read(Files.writeString(folder.resolve("shop.nomad"), JOB))
                 .withVariableFile(variables)
                 .withVariable("command", "it's = \"$HOME\"\nä");
 
-        JobSpec spec = JobParser.of(file).parse(cluster);
+        JobSpec spec = JobParser.of(file).parse(cluster, cluster.directory(), cluster.machines(), cluster.systems());
 
         assertThat(spec.json().at("/TaskGroups/0/Count").asInt()).isEqualTo(7);
         assertThat(spec.json().at("/TaskGroups/0/Tasks/0/Config/command").asText())
                 .isEqualTo("it's = \"$HOME\"\nä");
-        assertThatThrownBy(() -> JobParser.of(file.withVariable("comand", "x")).parse(cluster))
+        assertThatThrownBy(() -> JobParser.of(file.withVariable("comand", "x")).parse(cluster, cluster.directory(), cluster.machines(), cluster.systems()))
                 .isInstanceOf(JobFileException.class)
                 .hasMessageContaining("\"comand\"");
     }
 
     @Test
-    void readsVariablesFilesAndTheNamespace(Cluster cluster) throws IOException {
+    void readsVariablesFilesAndTheNamespace(RunningCluster cluster) throws IOException {
         Files.writeString(folder.resolve("app.conf"), "it's: $HOME");
         Path variables = Files.writeString(folder.resolve("more.hcl"), "command = \"sleep\"");
         JobFile file = JobFile.read(Files.writeString(folder.resolve("my shop.nomad"), JOB));
 
-        assertThatThrownBy(() -> JobParser.of(file).parse(cluster))
+        assertThatThrownBy(() -> JobParser.of(file).parse(cluster, cluster.directory(), cluster.machines(), cluster.systems()))
                 .isInstanceOf(JobFileException.class)
                 .hasMessageStartingWith(file.name() + ": ")
                 .hasMessageContaining("Unset variable \"count\"");
@@ -89,13 +88,13 @@ class JobFileIT {
                 .isEqualTo("it's: $HOME");
         assertThat(cluster.nomad().inNamespace("team").jobs().read("shop")).isPresent();
 
-        Machine reader = RunningCluster.of(cluster).machines().of(cluster.topology().nomadServers().get(0));
+        Machine reader = cluster.machines().of(cluster.topology().nomadServers().get(0));
         assertThat(reader.exec(Duration.ofSeconds(20), List.of("ls", "/run")).stdout())
                 .doesNotContain("nonet-job");
     }
 
     @Test
-    void filesThatTheJobDoesNotReadDoNotCount(Cluster cluster) throws IOException {
+    void filesThatTheJobDoesNotReadDoNotCount(RunningCluster cluster) throws IOException {
         writeLarge("dump.sql");
         writeLarge("runs/1/run.json");
         writeMany("node_modules");
@@ -122,7 +121,7 @@ class JobFileIT {
     }
 
     @Test
-    void refusesAJobThatReadsTooMuchOrOutsideItsFolder(Cluster cluster) throws IOException {
+    void refusesAJobThatReadsTooMuchOrOutsideItsFolder(RunningCluster cluster) throws IOException {
         writeLarge("dump.sql");
         writeMany("conf");
 
@@ -136,7 +135,7 @@ class JobFileIT {
     }
 
     /** The value of an expression in a job file in the folder. */
-    private String evaluate(Cluster cluster, String expression) throws IOException {
+    private String evaluate(RunningCluster cluster, String expression) throws IOException {
         Path file = write("job.nomad", """
                 variable "dir" {}
                 job "values" {
@@ -147,7 +146,7 @@ class JobFileIT {
                 """.formatted(expression));
         return JobParser.of(JobFile.read(file)
                 .withVariable("dir", "conf"))
-                .parse(cluster)
+                .parse(cluster, cluster.directory(), cluster.machines(), cluster.systems())
                 .json()
                 .at("/Meta/value")
                 .asText();

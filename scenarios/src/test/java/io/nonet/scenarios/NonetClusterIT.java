@@ -1,9 +1,8 @@
 package io.nonet.scenarios;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.cluster.Cluster;
 import io.nonet.junit.NonetCluster;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
@@ -30,7 +29,7 @@ class NonetClusterIT {
 
     @Test
     void anotherUsesItOnlyIfItAsksForARunningOne() {
-        Cluster running = NONET.cluster();
+        RunningCluster running = RunningCluster.of(NONET.cluster());
         running.consul().kv().put("precious", "data");
         Properties before = (Properties) System.getProperties().clone();
         System.setProperty("nonet.cluster", running.name());
@@ -45,6 +44,6 @@ class NonetClusterIT {
         } finally {
             System.setProperties(before);
         }
-        assertThat(RunningCluster.of(running).readiness().check().problems()).isEmpty();
+        assertThat(running.readiness().check().problems()).isEmpty();
     }
 }

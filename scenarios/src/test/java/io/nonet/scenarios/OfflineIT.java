@@ -1,13 +1,12 @@
 package io.nonet.scenarios;
 
 import io.nonet.jobs.internal.parse.JobParser;
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.internal.ProgramImage;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobSpec;
-import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.docker.internal.SideContainer;
@@ -39,11 +38,11 @@ class OfflineIT {
             .build();
 
     @Test
-    void neitherTasksNorAgentsNorTheEngineGetOut(Cluster cluster) {
-        ProgramImage.load(cluster, IMAGE, "/usr/bin/curl");
-        Machine node = RunningCluster.of(cluster).machines().of("node-0");
+    void neitherTasksNorAgentsNorTheEngineGetOut(RunningCluster cluster) {
+        ProgramImage.load(cluster, cluster.machines(), IMAGE, "/usr/bin/curl");
+        Machine node = cluster.machines().of("node-0");
         try (SideContainer listener = SideContainer.start(
-                cluster,
+                cluster, cluster.provisioner(), cluster.machines(),
                 "listener",
                 List.of(new MachineFile("/listener.conf", LISTENER, 0644)),
                 List.of("nginx", "-c", "/listener.conf"),
@@ -80,7 +79,7 @@ class OfflineIT {
     }
 
     /** Returns once a task in each kind of network has tried the address, and so has Nomad's agent, for an artifact. */
-    private static void call(Cluster cluster, String address, String word) {
+    private static void call(RunningCluster cluster, String address, String word) {
         String url = "http://" + address + ":" + PORT + "/" + word;
         String curl = "driver = \"docker\"\nconfig {\nimage = \"" + IMAGE
                 + "\"\ncommand = \"/usr/bin/curl\"\nargs = [\"-m9\", \"" + url + "-%s\"]\n}";
@@ -122,7 +121,7 @@ class OfflineIT {
                   }
                 }
                 """.formatted(word, url, curl.formatted("docker"), curl.formatted("bridge"))))
-                .parse(cluster);
+                .parse(cluster, cluster.directory(), cluster.machines(), cluster.systems());
         // Without a plan, as with nomad job run: the clients have the image that a bridge needs.
         RunningJob job = RunningJob.run(cluster, spec);
         Polling.await("the end of all tasks", LIMIT)

@@ -1,6 +1,6 @@
 package io.nonet.scenarios;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import static io.nonet.scenarios.ShellJob.SLEEP;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -52,10 +52,10 @@ class OperatorIT {
     }
 
     @Test
-    void stoppedAgentStaysDownUntilItsFaultIsClosed(Cluster cluster) {
+    void stoppedAgentStaysDownUntilItsFaultIsClosed(RunningCluster cluster) {
         Operator operator = Operator.on(cluster);
         NodeSpec leader = cluster.leaders().consul();
-        var services = RunningCluster.of(cluster).machines().of(leader).services();
+        var services = cluster.machines().of(leader).services();
 
         try (Injections stopped = operator.stop("leader:consul")) {
             operator.hold(Duration.ofSeconds(3));
@@ -69,7 +69,7 @@ class OperatorIT {
     }
 
     @Test
-    void lastingFaultIsHealedAndTellsItsSteps(Cluster cluster) {
+    void lastingFaultIsHealedAndTellsItsSteps(RunningCluster cluster) {
         List<String> lines = new CopyOnWriteArrayList<>();
 
         Injections cut = Operator.on(cluster)
@@ -80,7 +80,7 @@ class OperatorIT {
         String id = cut.each().get(0).id();
         assertThat(lines).filteredOn(line -> line.startsWith(id)).hasSizeGreaterThanOrEqualTo(3);
         assertThat(Chaos.on(cluster).active()).isEmpty();
-        assertThat(RunningCluster.of(cluster).readiness().check().problems()).isEmpty();
+        assertThat(cluster.readiness().check().problems()).isEmpty();
     }
 
     @Test
@@ -98,13 +98,13 @@ class OperatorIT {
     }
 
     @Test
-    void wrongWordChangesNothing(Cluster cluster) {
+    void wrongWordChangesNothing(RunningCluster cluster) {
         Operator operator = Operator.on(cluster);
 
         assertThatThrownBy(() -> operator.kill("node-0", "node-7")).isInstanceOf(TopologyException.class);
         assertThatThrownBy(() -> operator.drain("node-0", "node-7")).isInstanceOf(TopologyException.class);
 
         assertThat(Chaos.on(cluster).active()).isEmpty();
-        assertThat(RunningCluster.of(cluster).readiness().check().problems()).isEmpty();
+        assertThat(cluster.readiness().check().problems()).isEmpty();
     }
 }

@@ -1,13 +1,12 @@
 package io.nonet.scenarios;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import static io.nonet.scenarios.workload.Polling.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.chaos.Chaos;
 import io.nonet.chaos.Injection;
-import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Endpoint;
 import io.nonet.cluster.NodeChanges;
 import io.nonet.junit.NonetTest;
@@ -33,11 +32,11 @@ import org.junit.jupiter.api.TestInstance;
 class OwnClientIT {
     private static final Duration LIMIT = Duration.ofMinutes(1);
 
-    private final Cluster cluster;
+    private final RunningCluster cluster;
     private final Endpoint agent;
     private final HttpClient http;
 
-    OwnClientIT(Cluster cluster) {
+    OwnClientIT(RunningCluster cluster) {
         this.cluster = cluster;
         this.agent =
                 cluster.consulEndpoint(cluster.topology().consulServers().get(0).name());
@@ -55,20 +54,20 @@ class OwnClientIT {
             assertThat(cluster.consulEndpoint(agent.node().name()).uri()).isEqualTo(agent.uri());
         }
         awaitAnswer(http);
-        RunningCluster.of(cluster).readiness().check().recover(Polling.READY_AGAIN);
+        cluster.readiness().check().recover(Polling.READY_AGAIN);
         NodeChanges.on(cluster).replace(agent.node(), NodeChanges.Address.NEW, NodeChanges.Data.NONE);
         awaitAnswer(http);
     }
 
     @Test
     void theDefaultClientFindsAnotherServerWithoutBeingTold() {
-        RunningCluster.of(cluster).machines().of(agent.node()).powerOff();
+        cluster.machines().of(agent.node()).powerOff();
         try {
             await("another leader", LIMIT)
                     .until(() -> !cluster.leaders().consulOfMost().equals(agent.node()));
             await("a write", LIMIT).untilAsserted(() -> cluster.consul().kv().put("written", "elsewhere"));
         } finally {
-            RunningCluster.of(cluster).machines().of(agent.node()).powerOn();
+            cluster.machines().of(agent.node()).powerOn();
         }
     }
 

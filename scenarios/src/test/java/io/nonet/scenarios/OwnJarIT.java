@@ -1,6 +1,6 @@
 package io.nonet.scenarios;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -80,14 +80,14 @@ class OwnJarIT {
     private Path folder;
 
     @Test
-    void aNewBuildReplacesTheOldOneAndStartsAfterAPowerCut(Cluster cluster) throws IOException {
+    void aNewBuildReplacesTheOldOneAndStartsAfterAPowerCut(RunningCluster cluster) throws IOException {
         assertThat(answer(RunningJob.deploy(cluster, build(SERVER.formatted("one")))))
                 .isEqualTo("one");
         RunningJob job = RunningJob.deploy(cluster, build(SERVER.formatted("two")));
         assertThat(answer(job)).isEqualTo("two");
 
         Chaos.on(cluster).powerOff(job.anyClient()).heal();
-        RunningCluster.of(cluster).readiness().check().recover(Polling.READY_AGAIN);
+        cluster.readiness().check().recover(Polling.READY_AGAIN);
         Set<String> old = job.runningIds();
         old.forEach(job.nomad().allocations()::stop);
         Polling.await("a new instance", Polling.READY_AGAIN)

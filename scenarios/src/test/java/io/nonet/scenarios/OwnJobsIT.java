@@ -1,6 +1,6 @@
 package io.nonet.scenarios;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.jobs.internal.prepare.JobPreparation;
 import io.nonet.docker.internal.EngineChoice;
 import static io.nonet.scenarios.assertions.NonetAssertions.assertThat;
@@ -94,7 +94,7 @@ class OwnJobsIT {
 
     /** Agents run with fewer threads and coarser timers. A task of the driver raw_exec would inherit both. */
     @Test
-    void tasksKeepTheUsualThreadsAndTimers(Cluster cluster) {
+    void tasksKeepTheUsualThreadsAndTimers(RunningCluster cluster) {
         RunningJob.run(cluster, job("""
                 count = 2
                 constraint { distinct_hosts = true }
@@ -106,7 +106,7 @@ class OwnJobsIT {
                   }
                 }
                 """));
-        Machine client = RunningCluster.of(cluster).machines().of("nomad-client-0");
+        Machine client = cluster.machines().of("nomad-client-0");
 
         await("the task's settings", HEALTHY)
                 .untilAsserted(() -> assertThat(client.exec(SOON, List.of("cat", "/run/inherited"))
@@ -116,9 +116,9 @@ class OwnJobsIT {
 
     /** The image exists only on this computer, and its tag is latest. */
     @Test
-    void tasksOfTwoDriversShareABridgeNetwork(Cluster cluster) {
+    void tasksOfTwoDriversShareABridgeNetwork(RunningCluster cluster) {
         DockerClient engine = EngineChoice.open();
-        loadShell(engine, RunningCluster.of(cluster).machines().of("nomad-client-0"));
+        loadShell(engine, cluster.machines().of("nomad-client-0"));
         try {
             RunningJob job = RunningJob.run(cluster, job("""
                     count = 2
@@ -272,7 +272,7 @@ class OwnJobsIT {
             sysbatch, ``                                     , ``       , 2
             batch   , periodic { cron = "0 3 1 1 *" }        , count = 3, 3
             batch   , parameterized { meta_required = ["unit"] }, count = 3, 3""")
-    void batchJobsCompleteAsOftenAsPlanned(String type, String kind, String count, int times, Cluster cluster) {
+    void batchJobsCompleteAsOftenAsPlanned(String type, String kind, String count, int times, RunningCluster cluster) {
         JobFile file = job("work", "type = \"" + type + "\"\n" + kind, count + "\n" + sleeper("exit 0"));
         PlannedJob planned = new JobPreparation(cluster).prepare(file);
         assertThat(planned.endsByItself()).isTrue();

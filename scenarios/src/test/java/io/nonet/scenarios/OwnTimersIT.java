@@ -1,7 +1,7 @@
 package io.nonet.scenarios;
 
-import io.nonet.cluster.internal.RunningCluster;
-import io.nonet.cluster.internal.NomadReset;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.cluster.internal.reset.NomadReset;
 import io.nonet.agentfiles.internal.AgentFilesReader;
 import java.util.List;
 import static io.nonet.scenarios.workload.Polling.READY_AGAIN;
@@ -12,8 +12,7 @@ import io.nonet.chaos.ProcessFault;
 import io.nonet.chaos.ProcessFault.Action;
 import io.nonet.client.Member;
 import io.nonet.client.MemberStatus;
-import io.nonet.cluster.internal.AgentSystem;
-import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.Service;
 import io.nonet.junit.NonetExtension;
 import io.nonet.observe.internal.NoteType;
@@ -61,8 +60,8 @@ class OwnTimersIT {
             .build();
 
     @Test
-    void aStoppedServerLeavesAndReturnsWithoutRepair(Cluster cluster) {
-        AgentSystem consul = RunningCluster.of(cluster).systems().consul();
+    void aStoppedServerLeavesAndReturnsWithoutRepair(RunningCluster cluster) {
+        AgentSystem consul = cluster.systems().consul();
         NodeSpec stopped = consul.leader();
         try (var stop = Chaos.on(cluster).inject(new ProcessFault(stopped, Service.CONSUL, Action.STOP))) {
             stop.awaitEffect();
@@ -73,13 +72,13 @@ class OwnTimersIT {
             assertThat(consul.timers().raftMultiplier()).isEqualTo(3);
             assertThat(consul.timers().stabilization()).hasSeconds(4);
         }
-        assertThat(RunningCluster.of(cluster).readiness().check().heal(READY_AGAIN)).isPresent();
+        assertThat(cluster.readiness().check().heal(READY_AGAIN)).isPresent();
     }
 
     /** The member misses the news that it leaves, and so never refutes it. The long suspicion keeps it from failing meanwhile. */
     @Test
-    void aMemberThatIsOnlyShownAsLeavingIsNoGap(Cluster cluster) {
-        AgentSystem consul = RunningCluster.of(cluster).systems().consul();
+    void aMemberThatIsOnlyShownAsLeavingIsNoGap(RunningCluster cluster) {
+        AgentSystem consul = cluster.systems().consul();
         NodeSpec leader = consul.leader();
         NodeSpec cutOff = consul.follower().orElseThrow();
         long start = cluster.timeline().nanos();
@@ -92,7 +91,7 @@ class OwnTimersIT {
             }
         }
 
-        assertThat(RunningCluster.of(cluster).readiness().check().heal(READY_AGAIN))
+        assertThat(cluster.readiness().check().heal(READY_AGAIN))
                 .as("the time without a join")
                 .isEmpty();
 
@@ -103,20 +102,20 @@ class OwnTimersIT {
     }
 
     @Test
-    void aClientThatHasDrainedItselfNeedsRepair(Cluster cluster) {
-        AgentSystem nomad = RunningCluster.of(cluster).systems().nomad();
+    void aClientThatHasDrainedItselfNeedsRepair(RunningCluster cluster) {
+        AgentSystem nomad = cluster.systems().nomad();
         assertThat(nomad.timers().raftMultiplier()).isEqualTo(2);
         assertThat(nomad.timers().heartbeatGrace()).hasSeconds(45);
         assertThat(nomad.timers().drainDeadline()).contains(Duration.ofSeconds(40));
 
-        RunningCluster.of(cluster).restarts().restart(nomad, nomad.follower().orElseThrow());
+        cluster.restarts().restart(nomad, nomad.follower().orElseThrow());
 
-        assertThat(RunningCluster.of(cluster).readiness().check().heal(READY_AGAIN)).isEmpty();
+        assertThat(cluster.readiness().check().heal(READY_AGAIN)).isEmpty();
     }
 
     @Test
-    void aResetKeepsTheUsersScheduler(Cluster cluster) {
-        assertThat(NomadReset.run(cluster)).isEmpty();
+    void aResetKeepsTheUsersScheduler(RunningCluster cluster) {
+        assertThat(NomadReset.run(cluster, cluster.directory(), cluster.systems())).isEmpty();
         assertThat(cluster.nomad().operator().schedulerConfiguration().memoryOversubscriptionEnabled())
                 .isTrue();
     }

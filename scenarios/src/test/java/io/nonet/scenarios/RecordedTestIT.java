@@ -1,6 +1,6 @@
 package io.nonet.scenarios;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
@@ -195,9 +195,9 @@ class RecordedTestIT {
         }
 
         @Test
-        void passes(Cluster cluster) {
+        void passes(RunningCluster cluster) {
             FOLDERS.put("passes", folder.path());
-            assertThat(RunningCluster.of(cluster).readiness().check().problems()).isEmpty();
+            assertThat(cluster.readiness().check().problems()).isEmpty();
         }
 
         @Test

@@ -1,13 +1,12 @@
 package io.nonet.scenarios;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.agentfiles.internal.AgentFilesReader;
 import java.util.List;
 import static io.nonet.scenarios.workload.Polling.READY_AGAIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.nomad.NodeStub;
-import io.nonet.cluster.Cluster;
 import io.nonet.junit.NonetExtension;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
@@ -36,12 +35,12 @@ class RestartedClientIT {
             .build();
 
     @Test
-    void theClusterIsReadyOnlyWithItsNewRegistration(Cluster cluster) {
+    void theClusterIsReadyOnlyWithItsNewRegistration(RunningCluster cluster) {
         NodeSpec client = cluster.topology().nomadClients().getFirst();
         NodeStub before = cluster.nomad().nodes().current(client.name()).orElseThrow();
 
-        RunningCluster.of(cluster).restarts().restart(RunningCluster.of(cluster).systems().nomad(), client);
-        RunningCluster.of(cluster).readiness().check().await(READY_AGAIN);
+        cluster.restarts().restart(cluster.systems().nomad(), client);
+        cluster.readiness().check().await(READY_AGAIN);
 
         NodeStub after = cluster.nomad().nodes().current(client.name()).orElseThrow();
         assertThat(after.modifyIndex()).isGreaterThan(before.modifyIndex());

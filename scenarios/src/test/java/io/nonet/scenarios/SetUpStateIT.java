@@ -1,5 +1,6 @@
 package io.nonet.scenarios;
 
+import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -33,7 +34,7 @@ class SetUpStateIT {
     }
 
     @Test
-    void aLeavesAFaultAndAFile(Cluster cluster) {
+    void aLeavesAFaultAndAFile(RunningCluster cluster) {
         assertThat(cluster.topology().agents()).containsExactly(Agent.CONSUL);
         assertThatThrownBy(cluster::nomad).isInstanceOf(EnvironmentUnusableException.class);
 

@@ -1,6 +1,6 @@
 package io.nonet.scenarios;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.jobs.internal.prepare.JobPreparation;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -20,7 +20,7 @@ import io.nonet.client.nomad.NodeStub;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.Service;
-import io.nonet.cluster.internal.Evidence;
+import io.nonet.cluster.internal.evidence.Evidence;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.junit.NonetExtension;
 import io.nonet.observe.RunFolder;
@@ -83,7 +83,7 @@ class ShapedClusterIT {
             .build();
 
     @Test
-    void aJobThatNamesAGroupsSettingsRunsThere(Cluster cluster) {
+    void aJobThatNamesAGroupsSettingsRunsThere(RunningCluster cluster) {
         output(cluster, """
                 constraint {
                   attribute = "${node.class}"
@@ -130,7 +130,7 @@ class ShapedClusterIT {
         "docker, bridge",
         "docker, own bridge"
     })
-    void eachKindOfTaskResolvesNamesAndReachesThePlainApi(String driver, String network, Cluster cluster) {
+    void eachKindOfTaskResolvesNamesAndReachesThePlainApi(String driver, String network, RunningCluster cluster) {
         // The last name is one that only the engine's resolver knows.
         List<String> urls = List.of(
                 "172.17.0.1:8500",
@@ -161,13 +161,13 @@ class ShapedClusterIT {
                                         .formatted(i, urls.get(i)))
                                 .collect(Collectors.joining(", "))));
 
-        String leader = "\"" + RunningCluster.of(cluster).machines().of("core-0").address();
+        String leader = "\"" + cluster.machines().of("core-0").address();
         assertThat(printed.replace("\n", ""))
                 .isEqualTo((leader + ":8300\"").repeat(3) + (leader + ":4647\"").repeat(4));
     }
 
     @Test
-    void otherNamesResolveWhileConsulIsDown(Cluster cluster) {
+    void otherNamesResolveWhileConsulIsDown(RunningCluster cluster) {
         assertThat(shell(cluster, "west-0", "getent hosts consul.service.consul")
                         .succeeded())
                 .isTrue();
@@ -180,8 +180,8 @@ class ShapedClusterIT {
     }
 
     @Test
-    void theHostAndOtherNodesGetNoPlainAccess(Cluster cluster) throws Exception {
-        Machine east = RunningCluster.of(cluster).machines().of("east-0");
+    void theHostAndOtherNodesGetNoPlainAccess(RunningCluster cluster) throws Exception {
+        Machine east = cluster.machines().of("east-0");
         String curl = "curl -fs --max-time 2 http://" + east.address() + ":%d/v1/status/leader";
         for (int port : List.of(8500, 4646)) {
             assertThat(shell(cluster, "east-0", curl.formatted(port)).succeeded())
@@ -226,10 +226,10 @@ class ShapedClusterIT {
     }
 
     @Test
-    void withoutARightTokenNothingIsAllowed(Cluster cluster) throws IOException {
+    void withoutARightTokenNothingIsAllowed(RunningCluster cluster) throws IOException {
         ConsulClient ofAgent = cluster.consul()
                 .withToken(Files.readString(
-                        RunningCluster.of(cluster).directory().token(Agent.CONSUL).resolveSibling("nomad-on-east-0")));
+                        cluster.directory().token(Agent.CONSUL).resolveSibling("nomad-on-east-0")));
         cluster.consul().kv().put("shop/level", "info");
 
         assertThat(cluster.consul().withToken("").catalog().services()).isEmpty();
@@ -255,15 +255,15 @@ class ShapedClusterIT {
     }
 
     @Test
-    void noTokenIsInRecordsOrProcessLists(Cluster cluster, RunFolder folder) throws IOException {
+    void noTokenIsInRecordsOrProcessLists(RunningCluster cluster, RunFolder folder) throws IOException {
         List<String> secrets = new ArrayList<>();
-        for (Path file : files(RunningCluster.of(cluster).directory().token(Agent.NOMAD).getParent())) {
+        for (Path file : files(cluster.directory().token(Agent.NOMAD).getParent())) {
             assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
             secrets.add(Files.readString(file));
         }
         assertThat(secrets).hasSize(2 + 2 * 3 + 1);
 
-        Evidence.collect(cluster, folder);
+        Evidence.collect(cluster, cluster.directory(), cluster.machines(), cluster.systems(), folder);
 
         assertThat(files(folder.path()))
                 .anyMatch(file -> file.endsWith("consul.json"))
@@ -283,8 +283,8 @@ class ShapedClusterIT {
     }
 
     /** Runs a batch job with this group on {@code east-0}, and returns what its task {@code t} has written to files {@code out-*}. */
-    private static String output(Cluster cluster, String group) {
-        ProgramImage.load(cluster, IMAGE, "/usr/bin/curl");
+    private static String output(RunningCluster cluster, String group) {
+        ProgramImage.load(cluster, cluster.machines(), IMAGE, "/usr/bin/curl");
         JobFile file = new JobFile("call.nomad", """
                 job "call" {
                   type        = "batch"
@@ -307,7 +307,7 @@ class ShapedClusterIT {
         return printed;
     }
 
-    private static ExecResult shell(Cluster cluster, String node, String script) {
-        return RunningCluster.of(cluster).machines().of(node).exec(LIMIT, List.of("sh", "-c", script));
+    private static ExecResult shell(RunningCluster cluster, String node, String script) {
+        return cluster.machines().of(node).exec(LIMIT, List.of("sh", "-c", script));
     }
 }

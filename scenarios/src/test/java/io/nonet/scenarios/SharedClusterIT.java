@@ -1,6 +1,6 @@
 package io.nonet.scenarios;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
@@ -167,7 +167,7 @@ class SharedClusterIT {
     @NonetTest(layout = "three")
     static class RemovesAFollower {
         @Test
-        void seesThatAtOnce(Cluster cluster) {
+        void seesThatAtOnce(RunningCluster cluster) {
             RaftServer follower = cluster.consul().operator().raftConfiguration().servers().stream()
                     .filter(server -> !server.leader())
                     .findFirst()
@@ -175,7 +175,7 @@ class SharedClusterIT {
 
             cluster.shell(cluster.leaders().consul()).run("consul operator raft remove-peer -id=" + follower.id());
 
-            assertThat(RunningCluster.of(cluster).readiness().check().problems()).isNotEmpty();
+            assertThat(cluster.readiness().check().problems()).isNotEmpty();
         }
     }
 

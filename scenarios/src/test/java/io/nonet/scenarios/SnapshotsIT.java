@@ -1,12 +1,11 @@
 package io.nonet.scenarios;
 
-import io.nonet.cluster.internal.RunningCluster;
-import io.nonet.cluster.internal.ClusterSnapshots;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.cluster.internal.snapshot.ClusterSnapshots;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.nomad.Variable;
-import io.nonet.cluster.internal.AgentSystem;
-import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.Snapshots;
 import io.nonet.junit.NonetTest;
@@ -26,10 +25,10 @@ class SnapshotsIT {
     private final List<String> failed = new CopyOnWriteArrayList<>();
 
     @Test
-    void areSavedAndRestoredAlthoughTheLeaderIsLost(Cluster cluster, @TempDir Path folder) {
+    void areSavedAndRestoredAlthoughTheLeaderIsLost(RunningCluster cluster, @TempDir Path folder) {
         // Nomad saves a snapshot without asking its followers.
-        deposeTheLeaderDuring(cluster, RunningCluster.of(cluster).systems().consul(), "snapshot save");
-        RunningCluster.of(cluster).systems().all().forEach(system -> deposeTheLeaderDuring(cluster, system, "snapshot restore"));
+        deposeTheLeaderDuring(cluster, cluster.systems().consul(), "snapshot save");
+        cluster.systems().all().forEach(system -> deposeTheLeaderDuring(cluster, system, "snapshot restore"));
         write(cluster, "saved");
         ClusterSnapshots.on(cluster).save(folder);
         write(cluster, "later");
@@ -37,13 +36,13 @@ class SnapshotsIT {
         ClusterSnapshots.on(cluster).restore(folder, Snapshots.ForeignJobs.STARTED);
 
         assertThat(failed).as("commands that failed").hasSizeGreaterThanOrEqualTo(3);
-        assertThat(cluster.shell(RunningCluster.of(cluster).systems().consul().servers().get(0)).run("consul kv get key"))
+        assertThat(cluster.shell(cluster.systems().consul().servers().get(0)).run("consul kv get key"))
                 .contains("saved");
         assertThat(cluster.nomad().variables().read("key").map(Variable::items)).contains(Map.of("key", "saved"));
     }
 
     /** Freezes the followers from the first start of a command until its end. */
-    private void deposeTheLeaderDuring(Cluster cluster, AgentSystem system, String command) {
+    private void deposeTheLeaderDuring(RunningCluster cluster, AgentSystem system, String command) {
         String file = "/" + system.agent().label() + ".snap";
         Service service = Service.of(system.agent());
         AtomicBoolean first = new AtomicBoolean(true);
@@ -55,20 +54,20 @@ class SnapshotsIT {
                 if (step.stage() == StepStage.FAILED) {
                     failed.add(step.description());
                 }
-                frozen.forEach(node -> RunningCluster.of(cluster).machines().of(node).services().resume(service));
+                frozen.forEach(node -> cluster.machines().of(node).services().resume(service));
                 frozen.clear();
                 if (first.getAndSet(false)) {
                     system.servers().stream()
                             .filter(node -> !step.description().startsWith("on " + node.name() + ":"))
                             .forEach(frozen::add);
-                    frozen.forEach(node -> RunningCluster.of(cluster).machines().of(node).services().pause(service));
+                    frozen.forEach(node -> cluster.machines().of(node).services().pause(service));
                 }
             }
         });
     }
 
-    private static void write(Cluster cluster, String value) {
-        cluster.shell(RunningCluster.of(cluster).systems().consul().servers().get(0)).run("consul kv put key " + value);
+    private static void write(RunningCluster cluster, String value) {
+        cluster.shell(cluster.systems().consul().servers().get(0)).run("consul kv put key " + value);
         cluster.nomad().variables().put("key", Map.of("key", value));
     }
 }

@@ -1,6 +1,6 @@
 package io.nonet.scenarios;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.agentfiles.internal.AgentFilesReader;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -162,7 +162,7 @@ class StockAgentsIT {
     private List<KnownDifference> compare(Topology.Builder builder) throws IOException {
         Topology topology = builder.nomadClients(1).offline(true).build();
         try (ClusterRun run = ClusterRun.begin(folder, topology, Optional.empty(), "stock", "stock agents", 0, "")) {
-            Cluster cluster = run.borrow();
+            RunningCluster cluster = RunningCluster.of(run.borrow());
             List<Mismatch> mismatches = new ArrayList<>();
             for (Kind kind : Kind.values()) {
                 mismatches.addAll(mismatches(kind, cluster));
@@ -186,11 +186,11 @@ class StockAgentsIT {
         }
     }
 
-    private static List<Mismatch> mismatches(Kind kind, Cluster cluster) throws IOException {
+    private static List<Mismatch> mismatches(Kind kind, RunningCluster cluster) throws IOException {
         Topology topology = cluster.topology();
         Map<String, String> own = report(
                 kind.agent,
-                RunningCluster.of(cluster).machines().of(kind.node(topology)),
+                cluster.machines().of(kind.node(topology)),
                 "--cacert $NOMAD_CACERT --cert $NOMAD_CLIENT_CERT --key $NOMAD_CLIENT_KEY "
                         + (kind.agent == Agent.CONSUL ? "$CONSUL_HTTP_ADDR" : "$NOMAD_ADDR"));
         Map<String, String> stock = reference(

@@ -1,6 +1,6 @@
 package io.nonet.scenarios;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.chaos.internal.fault.InjectionGroup;
 import static io.nonet.scenarios.assertions.NonetAssertions.assertThat;
 import static io.nonet.scenarios.workload.Polling.SOON;
@@ -118,9 +118,9 @@ class TrueFaultsIT {
     }
 
     @Test
-    void aGroupThatIsIsolatedLosesItsCallersAndKeepsItsOwnCalls(Cluster cluster) {
+    void aGroupThatIsIsolatedLosesItsCallersAndKeepsItsOwnCalls(RunningCluster cluster) {
         RunningJob web = RunningJob.deploy(cluster, WEB);
-        String peer = RunningCluster.of(cluster).machines().of("nomad-client-1").address();
+        String peer = cluster.machines().of("nomad-client-1").address();
 
         try (ServiceTraffic traffic = web.traffic("/");
                 Injections cut = Operator.on(cluster).isolate("nomad-client")) {
@@ -148,7 +148,7 @@ class TrueFaultsIT {
     }
 
     @Test
-    void afterAPowerCutConnectionsAreSilent(Cluster cluster) throws Exception {
+    void afterAPowerCutConnectionsAreSilent(RunningCluster cluster) throws Exception {
         Endpoint agent = cluster.consulEndpoint("nomad-client-0");
         Log log = new Log(agent);
         NodeSpec peer = cluster.node("nomad-client-1");
@@ -157,7 +157,7 @@ class TrueFaultsIT {
                         "$s = IO::Socket::INET->new(Listen => 1, LocalPort => 7000); $c = $s->accept; sleep"));
         cluster.shell(peer)
                 .run(inBackground("1 until $c = IO::Socket::INET->new(\"%s:7000\"); <$c>"
-                        .formatted(RunningCluster.of(cluster).machines().of(agent.node()).address())));
+                        .formatted(cluster.machines().of(agent.node()).address())));
         Supplier<String> peers = () -> cluster.shell(peer).run("ss -Htn state established dport = :7000");
         await("a connection between two nodes", SOON).until(() -> !peers.get().isBlank());
 
@@ -287,7 +287,7 @@ class TrueFaultsIT {
     }
 
     @Test
-    void dnsAlsoAnswersOverTcp(Cluster cluster) throws IOException {
+    void dnsAlsoAnswersOverTcp(RunningCluster cluster) throws IOException {
         InetSocketAddress dns = cluster.consulEndpoint("consul-0").dns();
         byte[] query = HexFormat.of()
                 .parseHex("0027" + "abcd01000001000000000000" + "06636f6e73756c077365727669636506636f6e73756c00"
@@ -298,7 +298,7 @@ class TrueFaultsIT {
             DataInputStream input = new DataInputStream(socket.getInputStream());
             assertThat(input.readNBytes(input.readUnsignedShort()))
                     .endsWith(InetAddress.getByName(
-                                    RunningCluster.of(cluster).machines().of("consul-0").address())
+                                    cluster.machines().of("consul-0").address())
                             .getAddress());
         }
     }

@@ -1,7 +1,7 @@
 package io.nonet.scenarios;
 
 import io.nonet.jobs.internal.parse.JobParser;
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import static io.nonet.scenarios.ShellJob.ONCE;
 import static io.nonet.scenarios.ShellJob.SLEEP;
 import static io.nonet.scenarios.assertions.NonetAssertions.assertThat;
@@ -163,14 +163,14 @@ class TrueWaitsIT {
     }
 
     @Test
-    void aLeaderThatOnlyTheTestsOwnClientHasSeenCounts(Cluster cluster) {
+    void aLeaderThatOnlyTheTestsOwnClientHasSeenCounts(RunningCluster cluster) {
         NodeSpec first = cluster.leaders().nomad();
         NodeSpec second;
         try (Injection killed = Chaos.on(cluster).kill(first, Agent.NOMAD)) {
             second = await("another leader", LIMIT).until(() -> leaderByApi(cluster), found -> !found.equals(first));
         }
         await("three voters", LIMIT)
-                .until(() -> RunningCluster.of(cluster).systems().nomad().configuration(second).servers().stream()
+                .until(() -> cluster.systems().nomad().configuration(second).servers().stream()
                                 .filter(server -> server.voter())
                                 .count()
                         == 3);
@@ -180,23 +180,23 @@ class TrueWaitsIT {
         }
     }
 
-    private static NodeSpec leaderByApi(Cluster cluster) {
+    private static NodeSpec leaderByApi(RunningCluster cluster) {
         String address =
                 cluster.nomad().api().get("/v1/status/leader").send().json().asText();
-        return RunningCluster.of(cluster).systems().nomad().servers().stream()
-                .filter(server -> address.startsWith(RunningCluster.of(cluster).machines().of(server).address() + ":"))
+        return cluster.systems().nomad().servers().stream()
+                .filter(server -> address.startsWith(cluster.machines().of(server).address() + ":"))
                 .findFirst()
                 .orElseGet(() -> leaderByApi(cluster));
     }
 
     @Test
-    void myOwnLimitHoldsWhileAKeyOrRoomMayStillCome(Cluster cluster) {
+    void myOwnLimitHoldsWhileAKeyOrRoomMayStillCome(RunningCluster cluster) {
         String port = "network {\n port \"only\" { static = 7001 }\n }";
         RunningJob blocker = RunningJob.run(cluster, new ShellJob("blocker", "type = \"system\"", port, SLEEP).file());
         await("the blocker on each client", LIMIT).until(() -> blocker.running().size() == 2);
         var waiting = JobParser.of(new ShellJob("late", QUICK, port, SLEEP)
                 .file())
-                .parse(cluster)
+                .parse(cluster, cluster.directory(), cluster.machines(), cluster.systems())
                 .with(json -> json.withArray("/TaskGroups/0/Tasks/0/Templates")
                         .addObject()
                         .put("DestPath", "local/x")
@@ -217,12 +217,12 @@ class TrueWaitsIT {
     }
 
     @Test
-    void myOwnLimitDoesNotHoldForAProgramThatIsMissing(Cluster cluster) {
+    void myOwnLimitDoesNotHoldForAProgramThatIsMissing(RunningCluster cluster) {
         RunningJob job = RunningJob.run(
                 cluster,
                 JobParser.of(new ShellJob("missing", QUICK, "", SLEEP)
                         .file())
-                        .parse(cluster)
+                        .parse(cluster, cluster.directory(), cluster.machines(), cluster.systems())
                         .with(json ->
                                 json.withObject("/TaskGroups/0/Tasks/0/Config").put("command", "nowhere")));
 
@@ -239,15 +239,15 @@ class TrueWaitsIT {
     }
 
     @Test
-    void aCrashWhileNomadIsDownFailsTheTestAtItsEnd(Cluster cluster) {
+    void aCrashWhileNomadIsDownFailsTheTestAtItsEnd(RunningCluster cluster) {
         LateChecks atTheEnd = LateChecks.of(cluster.name()).orElseThrow();
         String script = "until [ -e /tmp/crash-now ]; do sleep 0.1; done; rm /tmp/crash-now; exit 3";
         RunningJob job = RunningJob.deploy(cluster, new ShellJob("unheard", QUICK, ONCE, script).file());
-        Machine client = RunningCluster.of(cluster).machines().of(job.anyClient());
+        Machine client = cluster.machines().of(job.anyClient());
 
         cluster.topology()
                 .nomadServers()
-                .forEach(server -> RunningCluster.of(cluster).machines().of(server).services().killAndKeepDown(Service.NOMAD));
+                .forEach(server -> cluster.machines().of(server).services().killAndKeepDown(Service.NOMAD));
         client.run(
                 LIMIT,
                 "no crash",

@@ -1,6 +1,6 @@
 package io.nonet.chaos.internal;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.topology.Driver;
@@ -25,11 +25,11 @@ public final class ProgramImage {
     private ProgramImage() {}
 
     /** Gives each client's Docker engine an image with these programs and other files, by their paths or patterns. Keeps one that is up to date. */
-    public static void load(Cluster cluster, String image, String... programs) {
+    public static void load(Cluster cluster, Machines machines, String image, String... programs) {
         List<String> command = List.of("bash", "-c", MAKE, "bash", image, String.join(" ", programs));
         Parallel.forEach(
                 cluster.topology().nomadClients(Driver.DOCKER),
-                client -> RunningCluster.of(cluster).machines().of(client)
+                client -> machines.of(client)
                         .run(Duration.ofMinutes(3), "cannot make the image " + image, command));
     }
 }

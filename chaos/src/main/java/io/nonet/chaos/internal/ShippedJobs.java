@@ -1,5 +1,6 @@
 package io.nonet.chaos.internal;
 
+import io.nonet.cluster.internal.Machines;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.nomad.JobSpec;
@@ -42,7 +43,7 @@ public final class ShippedJobs {
     }
 
     /** The job for all datacenters and pools, with the {@link #driver}. Once this returns, the clients have the image that it needs. */
-    public static JobSpec fit(JobSpec job, Cluster cluster) {
+    public static JobSpec fit(JobSpec job, Cluster cluster, Machines machines) {
         Topology topology = cluster.topology();
         ObjectNode json = job.json();
         topology.datacenters().forEach(json.putArray("Datacenters")::add);
@@ -52,7 +53,7 @@ public final class ShippedJobs {
         }
         if (driver(topology) == Driver.DOCKER) {
             String image =
-                    loadImage(cluster, json.findValues("Config").toString().contains("consul kv"));
+                    loadImage(cluster, machines, json.findValues("Config").toString().contains("consul kv"));
             for (JsonNode group : json.path("TaskGroups")) {
                 for (JsonNode task : group.path("Tasks")) {
                     if (task.path("Driver").asText().equals(Driver.RAW_EXEC.label())) {
@@ -65,13 +66,13 @@ public final class ShippedJobs {
     }
 
     /** Returns its name. Consul's command has 100 MB, so only the jobs that call it wait for it. */
-    private static String loadImage(Cluster cluster, boolean withConsul) {
+    private static String loadImage(Cluster cluster, Machines machines, boolean withConsul) {
         String image = withConsul ? "nonet/shipped-consul:1" : "nonet/shipped:1";
         List<String> files = new ArrayList<>(PROGRAMS);
         if (withConsul) {
             files.addAll(CONSUL_COMMAND);
         }
-        ProgramImage.load(cluster, image, files.toArray(String[]::new));
+        ProgramImage.load(cluster, machines, image, files.toArray(String[]::new));
         return image;
     }
 

@@ -1,8 +1,7 @@
 package io.nonet.operator.internal;
 
-import io.nonet.cluster.internal.Procedures;
+import io.nonet.cluster.internal.operation.Procedures;
 import io.nonet.operator.Operator;
-import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.chaos.Fault;
 import io.nonet.chaos.internal.fault.FaultInjector;
 import io.nonet.chaos.Healed;
@@ -97,7 +96,7 @@ record ClusterOperator(Session session) implements Operator {
 
     @Override
     public Injections seal() {
-        return inject(new SealFault(RunningCluster.of(session.cluster()).machines().ofVault().node().name()));
+        return inject(new SealFault(session.cluster().machines().ofVault().node().name()));
     }
 
     @Override
@@ -303,22 +302,22 @@ record ClusterOperator(Session session) implements Operator {
 
     @Override
     public String awaitLeader(Agent agent) {
-        return new ClusterWaits(session.cluster()).awaitLeader(agent);
+        return new ClusterWaits(session.cluster(), session.cluster().systems()).awaitLeader(agent);
     }
 
     @Override
     public void awaitNoLeader(Agent agent) {
-        new ClusterWaits(session.cluster()).awaitNoLeader(agent);
+        new ClusterWaits(session.cluster(), session.cluster().systems()).awaitNoLeader(agent);
     }
 
     @Override
     public void awaitDown(Agent agent, String node) {
-        new ClusterWaits(session.cluster()).awaitDown(agent, node);
+        new ClusterWaits(session.cluster(), session.cluster().systems()).awaitDown(agent, node);
     }
 
     @Override
     public List<Allocation> awaitAllocations(String job, String status, int count) {
-        return new ClusterWaits(session.cluster()).awaitAllocations(job, status, count);
+        return new ClusterWaits(session.cluster(), session.cluster().systems()).awaitAllocations(job, status, count);
     }
 
     @Override
@@ -330,6 +329,6 @@ record ClusterOperator(Session session) implements Operator {
     }
 
     private Injections inject(String[] words, BiFunction<NamedNode, @Nullable String, Fault> fault) {
-        return new Faults(session).inject(AgentFaults.of(session.cluster(), List.of(words), fault));
+        return new Faults(session).inject(AgentFaults.of(session.cluster(), session.cluster().directory(), session.cluster().systems(), session.cluster().procedure(), List.of(words), fault));
     }
 }

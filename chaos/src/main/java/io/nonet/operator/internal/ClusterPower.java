@@ -8,11 +8,10 @@ import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.MachineException;
 import io.nonet.chaos.internal.fault.FaultInjector;
-import io.nonet.cluster.internal.RunningCluster;
 /** Stops a whole cluster, and starts it again. */
 record ClusterPower(Session session) {
     void stop() {
-        List<Machine> up = RunningCluster.of(session.cluster()).machines().all().stream()
+        List<Machine> up = session.cluster().machines().all().stream()
                 .filter(machine -> machine.isUp() || machine.silence().isPresent())
                 .toList();
         if (!up.isEmpty()) {
@@ -22,7 +21,7 @@ record ClusterPower(Session session) {
         session.caller().indivisibly(() -> {
             Parallel.forEach(up, this::stop);
             // The container of a machine whose power was cut still runs.
-            Parallel.forEach(RunningCluster.of(session.cluster()).machines().allOff(), Machine::powerOff);
+            Parallel.forEach(session.cluster().machines().allOff(), Machine::powerOff);
             session.result("Stopped cluster " + session.cluster().name() + ": " + Words.count(up.size(), "machine") + ".");
             return up;
         });

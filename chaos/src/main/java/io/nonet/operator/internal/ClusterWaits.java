@@ -1,7 +1,7 @@
 package io.nonet.operator.internal;
 
-import io.nonet.cluster.internal.OperationCall;
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.AgentSystems;
+import io.nonet.cluster.internal.operation.OperationCall;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.client.ClientException;
@@ -9,7 +9,7 @@ import io.nonet.client.Member;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.client.nomad.NomadClient;
-import io.nonet.cluster.internal.AgentSystem;
+import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NoAgreedLeaderException;
@@ -28,7 +28,7 @@ import java.util.function.Supplier;
 import org.awaitility.core.ConditionTimeoutException;
 
 /** Waits until a cluster reaches a state, such as having a leader, even while faults are active. It changes nothing. */
-record ClusterWaits(Cluster cluster) {
+record ClusterWaits(Cluster cluster, AgentSystems systems) {
     /** A silent server must not keep the others from being asked. */
     private static final Duration CALL_LIMIT = Duration.ofSeconds(3);
 
@@ -104,7 +104,7 @@ record ClusterWaits(Cluster cluster) {
     }
 
     private AgentSystem system(Agent agent) {
-        return RunningCluster.of(cluster).systems().of(agent);
+        return systems.of(agent);
     }
 
     private <T> T await(String what, Supplier<T> look, Predicate<T> holds) {
@@ -121,7 +121,7 @@ record ClusterWaits(Cluster cluster) {
         };
         Supplier<T> wait = () -> within(what, OperationCall.RECOVERY, attempt)
                 // Only now, since it asks all agents for their timers, and those with faults are slow to answer.
-                .or(() -> within(what, RunningCluster.of(cluster).systems().withSlack(CALL_LIMIT), attempt))
+                .or(() -> within(what, systems.withSlack(CALL_LIMIT), attempt))
                 .orElseThrow(() -> new ConditionTimeoutException("Waited over " + OperationCall.RECOVERY.toSeconds()
                         + " s until " + what + " in cluster " + cluster.name() + ". Last seen: " + last.get()));
         return cluster.timeline()

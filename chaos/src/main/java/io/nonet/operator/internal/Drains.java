@@ -1,8 +1,7 @@
 package io.nonet.operator.internal;
 
 import io.nonet.client.nomad.DrainSpec;
-import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.Words;
 import io.nonet.topology.Agent;
@@ -15,8 +14,8 @@ import java.util.function.BiConsumer;
 /** Drains Nomad clients for the {@link Operator}, and makes them eligible again. */
 record Drains(Session session) {
     void drain(DrainSpec how, List<String> words) {
-        Cluster cluster = session.cluster();
-        RunningCluster.of(cluster).currentTopology().require(Agent.NOMAD);
+        RunningCluster cluster = session.cluster();
+        cluster.currentTopology().require(Agent.NOMAD);
         List<NodeSpec> clients = session.nodes(words);
         List<NodeSpec> others =
                 clients.stream().filter(node -> !node.is(Role.NOMAD_CLIENT)).toList();

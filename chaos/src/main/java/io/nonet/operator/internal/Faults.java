@@ -1,6 +1,6 @@
 package io.nonet.operator.internal;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.chaos.ActiveFault;
 import io.nonet.chaos.CpuStarvationFault;
 import io.nonet.chaos.Fault;
@@ -8,8 +8,7 @@ import io.nonet.chaos.Injection;
 import io.nonet.chaos.Injections;
 import io.nonet.chaos.MachineFault;
 import io.nonet.chaos.ProcessFault;
-import io.nonet.cluster.internal.AgentSystem;
-import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.NoAgreedLeaderException;
 import io.nonet.cluster.Service;
@@ -81,11 +80,11 @@ record Faults(Session session) {
 
     /** Another process may have stopped or removed the cluster meanwhile. Then no machine is up, and not only because of faults. */
     private void end(Injections injected) {
-        int all = RunningCluster.of(cluster()).machines().all().size();
+        int all = cluster().machines().all().size();
         long powerCuts = session.injector().active().stream()
                 .filter(active -> active.fault() instanceof MachineFault)
                 .count();
-        if (powerCuts < all && RunningCluster.of(cluster()).machines().allOff().size() == all) {
+        if (powerCuts < all && cluster().machines().allOff().size() == all) {
             throw new EnvironmentUnusableException(
                     "Cluster " + cluster().name() + " was stopped or removed during fault "
                             + injected.each().get(0).id() + ".",
@@ -119,7 +118,7 @@ record Faults(Session session) {
     /** The leaders that most servers follow, by name. Consul or Nomad is missing if this host does not find its leader. */
     private Map<Agent, String> leaders() {
         Map<Agent, String> leaders = new LinkedHashMap<>();
-        for (AgentSystem system : RunningCluster.of(cluster()).systems().all()) {
+        for (AgentSystem system : cluster().systems().all()) {
             try {
                 leaders.put(system.agent(), system.majorityLeader().name());
             } catch (NoAgreedLeaderException e) {
@@ -131,7 +130,7 @@ record Faults(Session session) {
 
     void restart(List<String> words) {
         Topology topology = cluster().topology();
-        List<Fault> restarts = AgentFaults.of(cluster(), words, AgentFaults::restart);
+        List<Fault> restarts = AgentFaults.of(cluster(), cluster().directory(), cluster().systems(), cluster().procedure(), words, AgentFaults::restart);
         restarts.forEach(restart -> restart.check(topology));
         long servers = restarts.stream()
                 .filter(restart -> !AgentFaults.isOnlyClient(nodeOf(restart)))
@@ -160,7 +159,7 @@ record Faults(Session session) {
                                     ? List.of(process.service())
                                     : List.of(Service.values()));
         }
-        session.perhapsForced(() -> RunningCluster.of(cluster()).operations().restarting(services, () -> {
+        session.perhapsForced(() -> cluster().operations().restarting(services, () -> {
             try (Injections injected = putInPlace(restarts)) {
                 Map<Injection, String> proofs = injected.awaitEffect();
                 session.indivisibly(() -> {
@@ -181,7 +180,7 @@ record Faults(Session session) {
     }
 
     void resume(List<String> words) {
-        List<ProcessFault> pauses = AgentFaults.of(cluster(), words, AgentFaults::pause);
+        List<ProcessFault> pauses = AgentFaults.of(cluster(), cluster().directory(), cluster().systems(), cluster().procedure(), words, AgentFaults::pause);
         pauses.forEach(this::requireService);
         List<ActiveFault> active = session.injector().active();
         new Healing(session)
@@ -224,7 +223,7 @@ record Faults(Session session) {
                 .filter(fault -> fault.fault() instanceof CpuStarvationFault starved
                         && starved.targets().equals(pause.targets()))
                 .findFirst();
-        ServiceControl services = RunningCluster.of(cluster()).machines().of(pause.node()).services();
+        ServiceControl services = cluster().machines().of(pause.node()).services();
         if (starvation.isPresent()) {
             session.listener()
                     .note(target + " is not paused, but starved; heal "
@@ -238,7 +237,7 @@ record Faults(Session session) {
         }
     }
 
-    private Cluster cluster() {
+    private RunningCluster cluster() {
         return session.cluster();
     }
 

@@ -1,5 +1,6 @@
 package io.nonet.operator.internal;
 
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.chaos.ActiveFault;
 import io.nonet.chaos.internal.fault.Drift;
 import io.nonet.chaos.Fault;
@@ -8,8 +9,7 @@ import io.nonet.chaos.MachineFault;
 import io.nonet.chaos.ProcessFault;
 import io.nonet.chaos.link.Scope;
 import io.nonet.chaos.link.Way;
-import io.nonet.cluster.internal.AgentSystem;
-import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
@@ -33,7 +33,7 @@ public record FaultsInPlace(List<ActiveFault> faults, List<String> warnings) {
     static final FaultsInPlace NONE = new FaultsInPlace(List.of(), List.of());
 
     /** Asks the machines, and none of their agents. Asks nothing if no fault is active. */
-    static FaultsInPlace of(Cluster cluster) {
+    static FaultsInPlace of(RunningCluster cluster) {
         FaultInjector injector = new FaultInjector(cluster);
         List<ActiveFault> active = injector.active();
         if (active.isEmpty()) {

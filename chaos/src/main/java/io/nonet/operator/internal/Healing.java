@@ -1,7 +1,7 @@
 package io.nonet.operator.internal;
 
 import io.nonet.chaos.internal.fault.InjectionGroup;
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.chaos.Chaos;
 import io.nonet.chaos.FaultException;
 import io.nonet.chaos.internal.fault.FaultInjector;
@@ -9,7 +9,6 @@ import io.nonet.chaos.Healed;
 import io.nonet.chaos.Injection;
 import io.nonet.chaos.Injections;
 import io.nonet.client.ClientException;
-import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NoAgreedLeaderException;
@@ -92,7 +91,7 @@ record Healing(Session session) {
 
     private Optional<NodeSpec> nodeWithoutMachine() {
         return cluster().topology().nodes().stream()
-                .filter(node -> RunningCluster.of(cluster()).machines().find(node).isEmpty())
+                .filter(node -> cluster().machines().find(node).isEmpty())
                 .findFirst();
     }
 
@@ -103,7 +102,7 @@ record Healing(Session session) {
         try {
             healed = Optional.of(healFaults(healing));
             if (operations.stream().noneMatch(one -> one.arguments().get(0).equals("node"))) {
-                RunningCluster.of(cluster()).readiness().check().despiteDrains().recover(BEFORE_FINISHING);
+                cluster().readiness().check().despiteDrains().recover(BEFORE_FINISHING);
             }
         } catch (FaultException | NotReadyException e) {
             session.listener().step("not everything works before the unfinished operations are finished");
@@ -137,23 +136,23 @@ record Healing(Session session) {
     }
 
     private void restoreTokens() {
-        Cluster cluster = cluster();
+        RunningCluster cluster = cluster();
         try {
             if (cluster.topology().acl() && cluster.topology().hasConsul()) {
                 Repair.perform(
                         cluster.timeline(),
                         "give Consul's agents their tokens again",
-                        RunningCluster.of(cluster).systems().consul()::restoreTokens);
+                        cluster.systems().consul()::restoreTokens);
             }
             if (cluster.topology().vault()) {
-                Repair.perform(cluster.timeline(), "give Nomad its access to Vault again", RunningCluster.of(cluster).clusterVault()::admitNomad);
+                Repair.perform(cluster.timeline(), "give Nomad its access to Vault again", cluster.clusterVault()::admitNomad);
             }
         } catch (ClientException e) {
             note("Cannot check yet whether the agents' tokens exist: " + e.getMessage());
         }
     }
 
-    private Cluster cluster() {
+    private RunningCluster cluster() {
         return session.cluster();
     }
 

@@ -1,7 +1,6 @@
 package io.nonet.operator.internal;
 
-import io.nonet.cluster.internal.RunningCluster;
-import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.internal.Machine;
@@ -28,7 +27,7 @@ record NodeAccess(Session session) {
             throw new TopologyException("exec", "a command", "none");
         }
         Map<NodeSpec, ExecResult> results = Parallel.byItem(cluster().nodes(words), node -> {
-            Machine machine = RunningCluster.of(cluster()).machines().of(node);
+            Machine machine = cluster().machines().of(node);
             // A busy droplet seems to be down, but may still run the command.
             return machine.isUp() || machine.silence().isPresent()
                     ? machine.exec(LIMIT, command)
@@ -74,20 +73,20 @@ record NodeAccess(Session session) {
         }
         List<NodeSpec> nodes = cluster().nodes(words);
         for (NodeSpec node : nodes) {
-            if (!RunningCluster.of(cluster()).machines().of(node).isUp()) {
+            if (!cluster().machines().of(node).isUp()) {
                 throw new MachineException(node.name(), "its machine is down; see nonet status" + session.nameOption());
             }
         }
         Parallel.forEach(nodes, node -> {
             try {
-                copying.run(NodeCopy.on(cluster(), node), node, nodes.size());
+                copying.run(NodeCopy.on(cluster().machines(), node), node, nodes.size());
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
         });
     }
 
-    private Cluster cluster() {
+    private RunningCluster cluster() {
         return session.cluster();
     }
 }

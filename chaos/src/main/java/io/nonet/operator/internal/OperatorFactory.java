@@ -1,7 +1,7 @@
 package io.nonet.operator.internal;
 
 import io.nonet.operator.Operator;
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.chaos.internal.fault.FaultInjector;
 import io.nonet.cluster.Cluster;
 import java.util.Optional;

@@ -4,14 +4,13 @@ import io.nonet.chaos.ActiveFault;
 import io.nonet.cluster.internal.Words;
 import io.nonet.cluster.internal.UnfinishedOperation;
 import io.nonet.cluster.internal.Machine;
-import io.nonet.cluster.internal.OperationCall;
-import io.nonet.cluster.internal.ReadinessCheck;
+import io.nonet.cluster.internal.operation.OperationCall;
+import io.nonet.cluster.internal.running.ReadinessCheck;
 import java.util.function.Function;
 import io.nonet.operator.Operator;
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 
 import io.nonet.chaos.internal.fault.FaultInjector;
-import io.nonet.cluster.Cluster;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
 import java.util.List;
@@ -25,7 +24,7 @@ import java.util.Optional;
  * @param operators makes an operator of a session, by which an interrupted operation is called again
  */
 record Session(
-        Cluster cluster,
+        RunningCluster cluster,
         FaultInjector injector,
         Operator.Listener listener,
         boolean isForced,
@@ -60,7 +59,7 @@ public void indivisibly(Runnable work) { caller().indivisibly(() -> { work.run()
     /** Begins the line of its result with the prefix. */
     void awaitReady(String prefix) {
         if (abandoned().isEmpty()) {
-            awaitReady(prefix, RunningCluster.of(cluster()).readiness().check());
+            awaitReady(prefix, cluster().readiness().check());
         } else {
             listener().note("An operation is unfinished. Not waiting until the cluster is ready.");
         }
@@ -90,15 +89,15 @@ public void awaitAsReadyAsPossible() {
         
         List<NodeSpec> off = cluster.topology().nodes().stream()
                 .filter(node ->
-                        RunningCluster.of(cluster).machines().find(node).filter(Machine::isUp).isEmpty())
+                        cluster.machines().find(node).filter(Machine::isUp).isEmpty())
                 .toList();
         if (!off.isEmpty() || !injector().active().isEmpty()) {
-            RunningCluster.of(cluster).operations().awaitVotes();
+            cluster.operations().awaitVotes();
         } else if (isForced()) {
-            RunningCluster.of(cluster).operations().awaitLeaders();
+            cluster.operations().awaitLeaders();
         }
         if (off.isEmpty()) {
-            awaitReady("", RunningCluster.of(cluster).readiness().check().despiteDrains());
+            awaitReady("", cluster.readiness().check().despiteDrains());
         } else {
             listener().note("Off: " + Words.names(off) + ". Not waiting until the cluster is ready.");
         }
@@ -106,7 +105,7 @@ public void awaitAsReadyAsPossible() {
 
     /** Returns the operations that no process works on. */
     List<UnfinishedOperation> abandoned() {
-        return RunningCluster.of(cluster()).operations().unfinished().stream()
+        return cluster().operations().unfinished().stream()
                 .filter(operation -> !operation.isRunning())
                 .toList();
     }

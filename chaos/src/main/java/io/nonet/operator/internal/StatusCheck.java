@@ -1,14 +1,13 @@
 package io.nonet.operator.internal;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import static io.nonet.operator.internal.CheckedStatus.SILENT;
 import static io.nonet.operator.internal.CheckedStatus.UNKNOWN;
 import static io.nonet.operator.internal.FaultsInPlace.named;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.chaos.internal.fault.FaultInjector;
-import io.nonet.cluster.internal.AgentSystem;
-import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.Lease;
@@ -33,16 +32,16 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /** Finds out the status of a cluster, of which machines may be off or gone. */
 public final class StatusCheck {
-    private final Cluster cluster;
+    private final RunningCluster cluster;
     private final String nameOption;
     private final FaultsInPlace faults;
     private final List<SystemCheck> systems;
 
-    private StatusCheck(Cluster cluster, String nameOption, FaultsInPlace faults) {
+    private StatusCheck(RunningCluster cluster, String nameOption, FaultsInPlace faults) {
         this.cluster = cluster;
         this.nameOption = nameOption;
         this.faults = faults;
-        this.systems = SystemCheck.of(cluster, faults);
+        this.systems = SystemCheck.of(cluster, cluster.directory(), cluster.systems(), faults);
     }
 
     /**
@@ -50,18 +49,18 @@ public final class StatusCheck {
      *
      * @param nameOption what selects the cluster in the commands that problems recommend, such as {@code --name other} after a space
      */
-    public static StatusCheck ignoringFaults(Cluster cluster, String nameOption) {
+    public static StatusCheck ignoringFaults(RunningCluster cluster, String nameOption) {
         return new StatusCheck(cluster, nameOption, FaultsInPlace.NONE);
     }
 
     /** Checks a cluster whose launch has finished. */
-    public static CheckedStatus run(Cluster cluster) {
+    public static CheckedStatus run(RunningCluster cluster) {
         return new StatusCheck(cluster, " --name " + cluster.name(), FaultsInPlace.of(cluster))
                 .run(true, Optional.empty(), cluster.timeline().instant());
     }
 
     /** Checks a cluster as its provider has found it. For the option see {@link #ignoringFaults}. */
-    public static CheckedStatus run(Cluster cluster, ProvisionedCluster found, String nameOption, Instant now) {
+    public static CheckedStatus run(RunningCluster cluster, ProvisionedCluster found, String nameOption, Instant now) {
         FaultsInPlace faults = found.complete() ? FaultsInPlace.of(cluster) : FaultsInPlace.NONE;
         return new StatusCheck(cluster, nameOption, faults).run(found.complete(), found.lease(), now);
     }
@@ -86,14 +85,14 @@ public final class StatusCheck {
                 () -> votes.putAll(asksAgents ? votes() : Map.of()),
                 () -> refused.set(RefusedCalls.read(
                         cluster.topology(),
-                        up.stream().map(node -> RunningCluster.of(cluster).machines().of(node)).toList())),
+                        up.stream().map(node -> cluster.machines().of(node)).toList())),
                 () -> vault(up, hasCertificate).ifPresent(vault::add)));
 
         if (up.isEmpty()
-                && RunningCluster.of(cluster).machines().all().size() == nodes.size()
+                && cluster.machines().all().size() == nodes.size()
                 && nodes.stream().allMatch(node -> node.silence().isEmpty())) {
             problems.add("All its machines are down. Start them with ./nonet start" + nameOption + ".");
-        } else if (isComplete && RunningCluster.of(cluster).machines().all().isEmpty()) {
+        } else if (isComplete && cluster.machines().all().isEmpty()) {
             problems.add("All its machines are gone, as after a removal that did not finish. ./nonet down" + nameOption
                     + " removes the rest.");
         } else {
@@ -106,11 +105,11 @@ public final class StatusCheck {
             // What takes a whole system away comes before what is wrong with single nodes.
             problems.addAll(0, lostQuorums(votes));
         }
-        RunningCluster.of(cluster).operations().unfinished().forEach(operation -> problems.add(problem(operation)));
+        cluster.operations().unfinished().forEach(operation -> problems.add(problem(operation)));
         if (!problems.isEmpty() && hasCertificate) {
             boolean isPartlyOff = isComplete
                     && !up.isEmpty()
-                    && up.size() < RunningCluster.of(cluster).machines().all().size()
+                    && up.size() < cluster.machines().all().size()
                     && nodes.stream().allMatch(node -> node.silence().isEmpty());
             advice(allAnswer, isPartlyOff).ifPresent(problems::add);
         }
@@ -131,7 +130,7 @@ public final class StatusCheck {
     public CheckedStatus ofReady(Instant expires) {
         List<NodeSpec> all = cluster.topology().nodes();
         Map<Agent, List<String>> voters = new EnumMap<>(Agent.class);
-        for (AgentSystem system : RunningCluster.of(cluster).systems().all()) {
+        for (AgentSystem system : cluster.systems().all()) {
             voters.put(
                     system.agent(),
                     system.servers().stream().map(NodeSpec::name).toList());
@@ -153,7 +152,7 @@ public final class StatusCheck {
             return Optional.of("Its certificates have expired. Renew them with ./nonet start" + nameOption + ".");
         }
         try {
-            RunningCluster.of(cluster).directory().read();
+            cluster.directory().read();
             return Optional.empty();
         } catch (EnvironmentUnusableException e) {
             return Optional.of(String.valueOf(e.getMessage()));
@@ -171,7 +170,7 @@ public final class StatusCheck {
                 && lostQuorums(votes).isEmpty()
                 && silentVault.isEmpty()
                 && systems.stream().noneMatch(system -> system.hasCutOffAgent(nodes))) {
-            List<String> unready = RunningCluster.of(cluster).readiness().check().problems();
+            List<String> unready = cluster.readiness().check().problems();
             return unready.isEmpty()
                     ? problems
                     : unready.stream().map(this::withCause).toList();
@@ -236,7 +235,7 @@ public final class StatusCheck {
         if (isPartlyOff) {
             return Optional.of("./nonet start" + nameOption + " starts the machines that are off.");
         }
-        return allAnswer && RunningCluster.of(cluster).readiness().check().needsJoin()
+        return allAnswer && cluster.readiness().check().needsJoin()
                 ? Optional.of("Gossip may not fix this by itself. ./nonet heal --wait" + nameOption
                         + " makes the agents join again.")
                 : Optional.empty();
@@ -245,7 +244,7 @@ public final class StatusCheck {
     /** The votes in Consul and Nomad, in this order. */
     public Map<Agent, Votes> votes() {
         Map<Agent, Votes> votes = new EnumMap<>(Agent.class);
-        Parallel.byItem(systems, check -> RunningCluster.of(cluster).quorums().votes(check.system()))
+        Parallel.byItem(systems, check -> cluster.quorums().votes(check.system()))
                 .forEach((check, own) -> votes.put(check.system().agent(), own));
         return votes;
     }
@@ -290,20 +289,20 @@ public final class StatusCheck {
         return cluster.topology().nodes().stream()
                 .map(node -> new NodeStatus(
                         node,
-                        RunningCluster.of(cluster).machines().find(node).map(Machine::address).orElse("-"),
+                        cluster.machines().find(node).map(Machine::address).orElse("-"),
                         up.contains(node),
                         Optional.ofNullable(
                                 agents.getOrDefault(Agent.CONSUL, Map.of()).get(node)),
                         Optional.ofNullable(
                                 agents.getOrDefault(Agent.NOMAD, Map.of()).get(node)),
-                        RunningCluster.of(cluster).machines().find(node).flatMap(Machine::silence)))
+                        cluster.machines().find(node).flatMap(Machine::silence)))
                 .toList();
     }
 
     /** The nodes whose machines exist and are up. */
     private List<NodeSpec> nodesUp() {
-        List<Machine> off = RunningCluster.of(cluster).machines().allOff();
-        return RunningCluster.of(cluster).machines().all().stream()
+        List<Machine> off = cluster.machines().allOff();
+        return cluster.machines().all().stream()
                 .filter(machine -> !off.contains(machine))
                 .map(Machine::node)
                 .toList();
@@ -314,7 +313,7 @@ public final class StatusCheck {
             String status = !hasCertificate
                     ? UNKNOWN
                     : isVaultSilenced(node) ? SILENT : cluster.vault().status();
-            return new AgentStatus(RunningCluster.of(cluster).machines().of(node).vault(), false, status);
+            return new AgentStatus(cluster.machines().of(node).vault(), false, status);
         });
     }
 

@@ -1,6 +1,8 @@
 package io.nonet.operator.internal;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.AgentSystems;
+import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.running.RunningCluster;
 import static io.nonet.operator.internal.CheckedStatus.SILENT;
 import static io.nonet.operator.internal.CheckedStatus.UNKNOWN;
 import static io.nonet.operator.internal.FaultsInPlace.named;
@@ -8,7 +10,7 @@ import static io.nonet.operator.internal.FaultsInPlace.named;
 import io.nonet.chaos.ActiveFault;
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.NodeStub;
-import io.nonet.cluster.internal.AgentSystem;
+import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NoAgreedLeaderException;
@@ -38,25 +40,26 @@ public final class SystemCheck {
     private static final List<String> HEALTHY = List.of("alive", "ready");
 
     private final Cluster cluster;
+private final ClusterDirectory directory;
     private final FaultsInPlace faults;
     private final AgentSystem system;
     private final String title;
 
-    private SystemCheck(Cluster cluster, FaultsInPlace faults, AgentSystem system) {
-        this.cluster = cluster;
+    private SystemCheck(Cluster cluster, ClusterDirectory directory, FaultsInPlace faults, AgentSystem system) {
+        this.cluster = cluster; this.directory = directory;
         this.faults = faults;
         this.system = faults.applyTo(system);
         this.title = system.agent().title();
     }
 
     /** The checks of Consul, if the cluster has that, and of Nomad. */
-    public static List<SystemCheck> of(Cluster cluster) {
-        return of(cluster, FaultsInPlace.of(cluster));
+    public static List<SystemCheck> of(RunningCluster cluster) {
+        return of(cluster, cluster.directory(), cluster.systems(), FaultsInPlace.of(cluster));
     }
 
-    static List<SystemCheck> of(Cluster cluster, FaultsInPlace faults) {
-        return RunningCluster.of(cluster).systems().all().stream()
-                .map(system -> new SystemCheck(cluster, faults, system))
+    static List<SystemCheck> of(Cluster cluster, ClusterDirectory directory, AgentSystems systems, FaultsInPlace faults) {
+        return systems.all().stream()
+                .map(system -> new SystemCheck(cluster, directory, faults, system))
                 .toList();
     }
 
@@ -190,7 +193,7 @@ public final class SystemCheck {
         }
         if (status.startsWith("ready, ")) {
             return Optional.of("the client is " + status
-                    + (RunningCluster.of(cluster).directory().readDrained().contains(node.name())
+                    + (directory.readDrained().contains(node.name())
                             ? "; nonet heal --name " + cluster.name() + " ends the drain"
                             : ""));
         }

@@ -1,5 +1,6 @@
 package io.nonet.operator.internal;
 
+import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.ActiveFault;
@@ -11,7 +12,6 @@ import io.nonet.chaos.ProcessFault.Action;
 import io.nonet.chaos.link.Effect;
 import io.nonet.chaos.link.Partition;
 import io.nonet.chaos.link.Scope;
-import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.testing.PartialMachine;
 import io.nonet.cluster.testing.StandingCluster;
@@ -117,8 +117,8 @@ class SystemCheckTest {
         for (Fault fault : faults) {
             active.add(new ActiveFault("f" + (active.size() + 1), fault, Instant.EPOCH, Optional.empty()));
         }
-        Cluster cluster = StandingCluster.of(folder, UnaskedMachine::new);
-        return SystemCheck.of(cluster, new FaultsInPlace(active, List.of())).get(0);
+        RunningCluster cluster = StandingCluster.of(folder, UnaskedMachine::new);
+        return SystemCheck.of(cluster, cluster.directory(), cluster.systems(), new FaultsInPlace(active, List.of())).get(0);
     }
 
     private record UnaskedMachine(NodeSpec node) implements PartialMachine {

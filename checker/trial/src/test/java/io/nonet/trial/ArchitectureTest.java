@@ -13,7 +13,7 @@ import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
 import io.nonet.architecture.HouseRules;
 import io.nonet.jobs.internal.values.Hidden;
-import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Finding;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.Verdict;
 import io.nonet.scenarios.trial.Trial;

@@ -102,7 +102,7 @@ final class BuildProvisioner implements Provisioner {
     private Quote check(LaunchPlan plan) {
         try {
             return account.check(plan);
-        } catch (LaunchPlan.UnavailableChoiceException e) {
+        } catch (UnavailableChoiceException e) {
             throw new EnvironmentUnusableException(
                     "DigitalOcean's " + e.getMessage() + ".", "Correct nonet.region or nonet.size.", e);
         } catch (DigitalOceanException e) {

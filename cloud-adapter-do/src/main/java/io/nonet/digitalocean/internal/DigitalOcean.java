@@ -8,7 +8,6 @@ import io.nonet.digitalocean.internal.api.DigitalOceanApi;
 import io.nonet.digitalocean.internal.api.DigitalOceanException;
 import io.nonet.digitalocean.internal.api.Exchange;
 import io.nonet.digitalocean.internal.api.Pauses;
-import io.nonet.topology.NodeSpec;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -63,11 +62,11 @@ public final class DigitalOcean {
      * Checks whether a launch is possible, and what it costs; creates nothing. Checks token, account, region, sizes, image,
      * network, droplet limit and price.
      *
-     * @throws LaunchPlan.UnavailableChoiceException if the region or a size is not available
+     * @throws UnavailableChoiceException if the region or a size is not available
      * @throws EnvironmentUnusableException if the launch is impossible for another reason, which the message names
      */
     public Quote check(LaunchPlan plan) {
-        return plan.check(api, clock.instant());
+        return PlanCheck.check(plan, api, clock.instant());
     }
 
     /**
@@ -264,50 +263,4 @@ public final class DigitalOcean {
     public List<RunResources> runsWithDroplets() {
         return RunResources.allDroplets(api);
     }
-
-    /** The pauses of launches; a pausing launch fails within a second after {@link #cancel}. */
-    static final class CancellablePauses implements Pauses {
-        private static final Duration SLICE = Duration.ofSeconds(1);
-
-        private final Pauses pauses;
-        private volatile boolean cancelled;
-
-        CancellablePauses(Pauses pauses) {
-            this.pauses = pauses;
-        }
-
-        void cancel() {
-            cancelled = true;
-        }
-
-        void requireNotCancelled() {
-            if (cancelled) {
-                throw new EnvironmentUnusableException(
-                        "The launch was cancelled.",
-                        "Nothing: its resources were removed, unless some are listed here.");
-            }
-        }
-
-        @Override
-        public long nanos() {
-            return pauses.nanos();
-        }
-
-        @Override
-        public void pause(Duration length) {
-            requireNotCancelled();
-            for (Duration left = length; left.compareTo(Duration.ZERO) > 0; left = left.minus(SLICE)) {
-                pauses.pause(left.compareTo(SLICE) < 0 ? left : SLICE);
-                requireNotCancelled();
-            }
-        }
-    }
-
-    /**
-     * The droplet of a node.
-     *
-     * @param publicAddress used by the operator
-     * @param privateAddress used by the other nodes
-     */
-    public record NodeDroplet(NodeSpec node, long id, String publicAddress, String privateAddress) {}
 }

@@ -13,7 +13,7 @@ import io.nonet.cluster.internal.IgnoredFolder;
 import io.nonet.cluster.internal.Lease;
 import io.nonet.cluster.internal.Owner;
 import io.nonet.cluster.internal.TopologyText;
-import io.nonet.digitalocean.internal.DigitalOcean.NodeDroplet;
+import io.nonet.digitalocean.internal.NodeDroplet;
 import io.nonet.digitalocean.internal.ssh.OperatorKey;
 import io.nonet.digitalocean.internal.ssh.SshAccess;
 import io.nonet.digitalocean.internal.ssh.SshMachine.Power;

@@ -1,5 +1,7 @@
 package io.nonet.digitalocean.internal;
 
+import java.util.HashMap;
+import java.util.Map;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.nonet.cluster.EnvironmentUnusableException;
@@ -17,10 +19,8 @@ import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -31,6 +31,10 @@ import java.util.stream.Stream;
  * classes, and is no descendant. The token goes through a pipe, so it is in no file, command line or environment.
  */
 final class ReaperProcess {
+/** The program of the new process, which runs from a copy of the classes. */
+private static final String MAIN_CLASS = ReaperProcess.class.getPackageName() + ".Reaper";
+
+
     /**
      * Starts its arguments with this script's input, and prints their process ID. It reads all input first, since Java closes the pipe
      * when the shell ends; printf is a builtin. macOS has no setsid, but Perl. Ignored signals stay ignored after exec.
@@ -51,7 +55,7 @@ final class ReaperProcess {
 
     /** A class of each library that a reaper needs. Under Maven and Gradle, the class path of the JVM may have none of them. */
     private static final List<String> LIBRARIES = List.of(
-            Reaper.class.getName(),
+            MAIN_CLASS,
             Owner.class.getName(),
             Topology.class.getName(),
             "com.fasterxml.jackson.databind.JsonNode",
@@ -103,7 +107,7 @@ final class ReaperProcess {
                         "-XX:-UsePerfData",
                         "-cp",
                         copyClasses(folder.path()),
-                        Reaper.class.getName(),
+                        MAIN_CLASS,
                         folder.run().toString())
                 .directory(folder.path().toFile())
                 .redirectError(ProcessBuilder.Redirect.DISCARD);
@@ -121,7 +125,7 @@ final class ReaperProcess {
     private static String copyClasses(Path folder) throws IOException, URISyntaxException, ClassNotFoundException {
         Set<Path> originals = new LinkedHashSet<>();
         for (String name : LIBRARIES) {
-            Class<?> type = Class.forName(name, false, Reaper.class.getClassLoader());
+            Class<?> type = Class.forName(name, false, ReaperProcess.class.getClassLoader());
             originals.add(Path.of(
                     type.getProtectionDomain().getCodeSource().getLocation().toURI()));
         }
@@ -162,6 +166,7 @@ final class ReaperProcess {
         return settings;
     }
 
+
     /** In the reaper's JVM: reads what {@link #start} has sent, and sets its system properties. */
     static ApiAccess readSettings(InputStream input) throws IOException {
         Properties settings = new Properties();
@@ -176,4 +181,5 @@ final class ReaperProcess {
         }
         return ApiAccess.from(variables);
     }
+
 }

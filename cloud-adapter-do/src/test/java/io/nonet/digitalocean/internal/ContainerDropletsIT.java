@@ -10,7 +10,7 @@ import io.nonet.digitalocean.fake.ContainerDroplets;
 import io.nonet.digitalocean.fake.FakeBehavior;
 import io.nonet.digitalocean.fake.FakeDigitalOcean;
 import io.nonet.digitalocean.fake.NeedsContainerDroplets;
-import io.nonet.digitalocean.internal.DigitalOcean.NodeDroplet;
+import io.nonet.digitalocean.internal.NodeDroplet;
 import io.nonet.digitalocean.internal.api.ApiValue.Droplet;
 import io.nonet.digitalocean.internal.api.ApiValue.Vpc;
 import io.nonet.digitalocean.internal.api.DigitalOceanApi;

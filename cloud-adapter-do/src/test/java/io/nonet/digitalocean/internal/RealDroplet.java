@@ -1,5 +1,6 @@
 package io.nonet.digitalocean.internal;
 
+import io.nonet.digitalocean.internal.ssh.SshTransport;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
@@ -259,7 +260,7 @@ final class RealDroplet {
     /** Runs a shell script, and returns its output in one line. */
     private String run(String script) {
         ExecResult result =
-                machine.script(SLOW, SshMachine.ENVIRONMENT + "\n" + script, List.of(), InputStream.nullInputStream());
+                machine.script(SLOW, SshTransport.ENVIRONMENT + "\n" + script, List.of(), InputStream.nullInputStream());
         require(result.succeeded(), "'" + script + "' " + result.ending());
         return String.join(" ", result.stdout().lines().toList());
     }
@@ -272,7 +273,7 @@ final class RealDroplet {
                     .pollInterval(Duration.ofSeconds(2))
                     .until(() -> {
                         ExecResult result = machine.script(
-                                SLOW, SshMachine.ENVIRONMENT + "\n" + script, List.of(), InputStream.nullInputStream());
+                                SLOW, SshTransport.ENVIRONMENT + "\n" + script, List.of(), InputStream.nullInputStream());
                         last[0] = String.join(" ", result.stdout().lines().toList());
                         return last[0].equals(expected);
                     });

@@ -1,8 +1,10 @@
 package io.nonet.bench;
 
-import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.ClusterLauncher;
-import io.nonet.cluster.internal.LaunchFailure;
+import io.nonet.cluster.internal.launch.ClusterLauncher;
+import io.nonet.cluster.internal.launch.LaunchRequest;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.cluster.internal.launch.ExistingClusters;
+import io.nonet.cluster.internal.launch.LaunchListener;
 import io.nonet.cluster.internal.Provisioner;
 import io.nonet.observe.Timeline;
 import io.nonet.topology.Topology;
@@ -11,23 +13,17 @@ import java.time.Clock;
 import java.time.Duration;
 
 /** Launches a cluster of nine nodes, which is removed when it is closed, or if the launch fails. */
-final class BenchCluster implements LaunchFailure {
+final class BenchCluster implements LaunchListener {
     private BenchCluster() {}
 
-    static Cluster launch(Provisioner provisioner, Path folder, String name) {
-        Clock clock = Clock.systemUTC();
-        return new ClusterLauncher(
-                        provisioner, clock, false, folder, Duration.ofHours(2), ClusterLauncher.DEFAULT_LIMIT)
-                .launch(Topology.builder().name(name).build(), "bench", Timeline.start(clock), new BenchCluster());
+    static RunningCluster launch(Provisioner provisioner, Path folder, String name) {
+        var request = new LaunchRequest(Topology.builder().name(name).build(), LaunchRequest.Purpose.ONE_COMMAND, Duration.ofHours(2), ClusterLauncher.DEFAULT_LIMIT);
+return new ClusterLauncher(new ExistingClusters(provisioner, Clock.systemUTC(), folder)).launch(request, new BenchCluster(), cluster -> cluster);
     }
 
-    @Override
-    public void failed(Cluster cluster, RuntimeException cause) {
-        System.err.println(cause.getMessage());
-    }
+@Override
+public Run begin(Topology named) { return new Run("bench", Timeline.start(Clock.systemUTC())); }
 
-    @Override
-    public boolean keep() {
-        return false;
-    }
+@Override
+public void note(String line) {}
 }

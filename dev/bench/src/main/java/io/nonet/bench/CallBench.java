@@ -1,6 +1,7 @@
 package io.nonet.bench;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.Readiness;
+import io.nonet.cluster.internal.Machines;
 import static io.nonet.scenarios.assertions.NonetAssertions.assertThat;
 import static io.nonet.scenarios.workload.Polling.READY_AGAIN;
 import static io.nonet.scenarios.workload.Polling.await;
@@ -185,12 +186,12 @@ final class CallBench {
         }
 
         @Test
-        void faults(Cluster cluster) {
+        void faults(Cluster cluster, Machines machines, Readiness readiness) {
             Chaos chaos = Chaos.on(cluster);
             NodeSpec client = spareClient(cluster);
             Callable<Boolean> answers = () -> cluster.consul(client).agent().self() != null
                     && cluster.nomad(client).agent().self() != null;
-            run("one command on a node", () -> RunningCluster.of(cluster).machines().of(client).exec(READY_AGAIN, List.of("true")));
+            run("one command on a node", () -> machines.of(client).exec(READY_AGAIN, List.of("true")));
             run("leaders", () -> cluster.leaders().consul());
             run("healAll with nothing to heal", chaos::healAll);
             run("isHealthy", () -> assertThat(cluster).isHealthy());
@@ -202,7 +203,7 @@ final class CallBench {
                             ::close);
             run("kill: close", time("kill", () -> chaos.kill(client, Agent.CONSUL))::close, answers);
             run("powerOff: close", time("powerOff", () -> chaos.powerOff(client))::close, answers);
-            RunningCluster.of(cluster).readiness().check().recover(READY_AGAIN);
+            readiness.check().recover(READY_AGAIN);
             NodeSpec leader = cluster.leaders().nomad();
             Injection killed = chaos.kill(leader, Agent.NOMAD);
             run(

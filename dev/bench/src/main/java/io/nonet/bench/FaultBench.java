@@ -1,6 +1,6 @@
 package io.nonet.bench;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
@@ -11,7 +11,6 @@ import io.nonet.chaos.NetworkFault;
 import io.nonet.chaos.ServiceFault;
 import io.nonet.chaos.link.Partition;
 import io.nonet.client.nomad.Jobs;
-import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Waiting;
@@ -34,7 +33,7 @@ import java.util.List;
  *
  * <p>Argument: the number of runs.
  */
-record FaultBench(Cluster cluster, Figures figures) {
+record FaultBench(RunningCluster cluster, Figures figures) {
     private static final Duration COMMAND_LIMIT = Duration.ofSeconds(60);
     /** The prefix that runs a command as Toxiproxy's user, whose connections do not go through the link. */
     private static final String BYPASS = "chpst -u toxiproxy ";
@@ -45,7 +44,7 @@ record FaultBench(Cluster cluster, Figures figures) {
 
     public static void main(String[] arguments) throws Exception {
         Path folder = Files.createTempDirectory("nonet-bench");
-        try (Cluster cluster = BenchCluster.launch(DockerProvisioner.connect(), folder, "nonet-bench-faults")) {
+        try (RunningCluster cluster = BenchCluster.launch(DockerProvisioner.connect(), folder, "nonet-bench-faults")) {
             FaultBench bench = new FaultBench(cluster, new Figures());
             int runs = Integer.parseInt(arguments[0]);
             bench.startService();
@@ -67,7 +66,7 @@ record FaultBench(Cluster cluster, Figures figures) {
         partition("all links", Partition.split(all.stream().map(List::of).toList()));
         plainRules(cluster.topology().nodes().get(0));
         // Not await: after a short cut, gossip may show a server as leaving for good. Gossip says why.
-        RunningCluster.of(cluster).readiness().check().recover(Duration.ofMinutes(2));
+        cluster.readiness().check().recover(Duration.ofMinutes(2));
     }
 
     private void startService() {
@@ -132,7 +131,7 @@ record FaultBench(Cluster cluster, Figures figures) {
     /** Cuts one node off as a simple firewall script would do it. */
     private void plainRules(NodeSpec node) {
         String drop = "table inet nonet_bench {\n chain in {\n type filter hook input priority -200\n ip saddr "
-                + RunningCluster.of(cluster).machines().of(node).address() + "/24 drop\n }\n}\n";
+                + cluster.machines().of(node).address() + "/24 drop\n }\n}\n";
         Timeline timeline = cluster.timeline();
         long start = timeline.nanos();
         nft(node, drop);
@@ -141,7 +140,7 @@ record FaultBench(Cluster cluster, Figures figures) {
     }
 
     private void nft(NodeSpec node, String script) {
-        RunningCluster.of(cluster).machines().of(node).run(COMMAND_LIMIT, "cannot load plain rules", List.of("nft", script));
+        cluster.machines().of(node).run(COMMAND_LIMIT, "cannot load plain rules", List.of("nft", script));
     }
 
     private void millis(String name, long nanos) {
@@ -154,8 +153,8 @@ record FaultBench(Cluster cluster, Figures figures) {
      */
     private void openConnection(int runs) {
         List<NodeSpec> clients = cluster.topology().nomadClients();
-        Machine from = RunningCluster.of(cluster).machines().of(clients.get(0));
-        Machine to = RunningCluster.of(cluster).machines().of(clients.get(1));
+        Machine from = cluster.machines().of(clients.get(0));
+        Machine to = cluster.machines().of(clients.get(1));
         from.write(List.of(program("talk")));
         to.write(List.of(program("echo")));
         to.services().stop(Service.NOMAD);

@@ -1,6 +1,6 @@
 package io.nonet.bench;
 
-import io.nonet.chaos.internal.history.Model;
+import io.nonet.histories.internal.history.Model;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;

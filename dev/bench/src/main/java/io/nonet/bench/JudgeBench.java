@@ -1,12 +1,12 @@
 package io.nonet.bench;
 
+import io.nonet.histories.internal.judge.Judges;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.nonet.chaos.internal.history.Histories;
-import io.nonet.chaos.internal.history.History;
-import io.nonet.chaos.internal.history.Model;
-import io.nonet.chaos.internal.judge.Budget;
-import io.nonet.chaos.internal.judge.Judge;
-import io.nonet.chaos.internal.judge.Judgement;
+import io.nonet.histories.internal.history.Histories;
+import io.nonet.histories.internal.history.History;
+import io.nonet.histories.internal.history.Model;
+import io.nonet.histories.internal.judge.Budget;
+import io.nonet.histories.internal.judge.Judgement;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +42,7 @@ final class JudgeBench {
         History history = Histories.read(file, Optional.empty());
         long read = System.nanoTime();
         Judgement judgement =
-                Judge.of(history.model(), Duration.ZERO).judge(history, new Budget(System::nanoTime, limit, MEMORY));
+                Judges.of(history.model(), Duration.ZERO).judge(history, new Budget(System::nanoTime, limit, MEMORY));
         long judged = System.nanoTime();
         System.out.println(new ObjectMapper()
                 .createObjectNode()

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  */
 public record ClusterDifferences(ClusterDirectory directory) {
     /** Takes note of the files with which a cluster is launched. */
-    void launched(Topology topology) {
+    public void launched(Topology topology) {
         List<String> lines = new ArrayList<>();
         for (ConfigurationFile file : topology.configuration()) {
             topology.nodes().stream()
@@ -37,7 +37,7 @@ public record ClusterDifferences(ClusterDirectory directory) {
         directory.writeEndedDifferences(lines);
     }
 
-    List<StockDifference> of(Topology topology, Place place) {
+    public List<StockDifference> of(Topology topology, Place place) {
         List<String> lines = directory.readEndedDifferences();
         return KnownDifference.of(
                 topology,

@@ -295,11 +295,11 @@ public record ClusterDirectory(Path path) {
     }
 
     /** The file with the unfinished operations; exists only while there are some. */
-    Path unfinished() {
+    public Path unfinished() {
         return path.resolve("unfinished.json");
     }
 
-    List<UnfinishedOperation> readUnfinished() {
+    public List<UnfinishedOperation> readUnfinished() {
         try {
             return valuesOf(JSON.readTree(readIfPresent(unfinished()).orElse("[]")))
                     .map(one -> new UnfinishedOperation(
@@ -320,7 +320,7 @@ public record ClusterDirectory(Path path) {
         return valuesOf(list).map(JsonNode::asText).toList();
     }
 
-    void writeUnfinished(List<UnfinishedOperation> operations) {
+    public void writeUnfinished(List<UnfinishedOperation> operations) {
         if (operations.isEmpty()) {
             deleteIfPresent(unfinished());
             return;

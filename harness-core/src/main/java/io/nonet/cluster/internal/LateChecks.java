@@ -1,6 +1,6 @@
 package io.nonet.cluster.internal;
 
-import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Finding;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

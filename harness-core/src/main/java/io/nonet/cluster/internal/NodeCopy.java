@@ -2,7 +2,6 @@ package io.nonet.cluster.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.nonet.cluster.Cluster;
 import io.nonet.observe.internal.OutputFile;
 import io.nonet.observe.internal.OutputFile.ForeignFileException;
 import io.nonet.observe.files.internal.OwnerOnly;
@@ -61,8 +60,8 @@ public final class NodeCopy {
         this.machine = machine;
     }
 
-    public static NodeCopy on(Cluster cluster, NodeSpec node) {
-        return new NodeCopy(RunningCluster.of(cluster).machines().of(node));
+    public static NodeCopy on(Machines machines, NodeSpec node) {
+        return new NodeCopy(machines.of(node));
     }
 
     /**

@@ -15,7 +15,7 @@ public final class NodeNames {
     }
 
     /** A few names, or else their number with the noun. */
-    static String some(Collection<String> names, String plural) {
+    public static String some(Collection<String> names, String plural) {
         return names.size() > 3 ? names.size() + " " + plural : String.join(", ", names);
     }
 }

@@ -52,9 +52,9 @@ public final class NodeReset {
     }
 
     /** Takes note of the machines of a cluster that no test has used yet. */
-    public static NodeReset ofNew(Cluster cluster) {
+    public static NodeReset ofNew(Cluster cluster, Machines machines) {
         return new NodeReset(Parallel.byItem(
-                cluster.topology().nodes(), node -> run(RunningCluster.of(cluster).machines().of(node), "entries\n", List.of())));
+                cluster.topology().nodes(), node -> run(machines.of(node), "entries\n", List.of())));
     }
 
     /**
@@ -63,10 +63,10 @@ public final class NodeReset {
      * @return the settings that differ from those of the launch, which only a new cluster undoes
      * @throws io.nonet.cluster.MachineException if that fails
      */
-    public List<String> run(Cluster cluster) {
+    public List<String> run(Machines machines) {
         return Parallel.map(
                         List.copyOf(atLaunch.keySet()),
-                        node -> reset(RunningCluster.of(cluster).machines().of(node.name()), atLaunch.getOrDefault(node, List.of())))
+                        node -> reset(machines.of(node.name()), atLaunch.getOrDefault(node, List.of())))
                 .stream()
                 .flatMap(List::stream)
                 .toList();

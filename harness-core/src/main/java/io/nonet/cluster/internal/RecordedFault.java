@@ -49,7 +49,7 @@ public record RecordedFault(
         return ways.contains(List.of(one, other)) || ways.contains(List.of(other, one));
     }
 
-    boolean separates(NodeSpec one, NodeSpec other) {
+    public boolean separates(NodeSpec one, NodeSpec other) {
         return (effect.equals("drop") || effect.equals("refuse")) && isBetween(one.name(), other.name());
     }
 

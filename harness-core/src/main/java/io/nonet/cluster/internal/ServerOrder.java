@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Optional;
 
 /** The order in which the default clients try the servers of Consul or Nomad. A silent server would cost a call all its time. */
-record ServerOrder(List<NodeSpec> servers, Service service, List<RecordedFault> faults) {
+public record ServerOrder(List<NodeSpec> servers, Service service, List<RecordedFault> faults) {
     /** All servers. Those that no fault hits and that reach the most others come first, in the order of the topology. */
-    List<NodeSpec> bestFirst(Optional<NodeSpec> avoided) {
+    public List<NodeSpec> bestFirst(Optional<NodeSpec> avoided) {
         return servers.stream()
                 .sorted(Comparator.comparing(this::isHit)
                         .thenComparingLong(this::lostPeers)

@@ -42,7 +42,7 @@ public record UnfinishedOperation(List<String> arguments, List<String> subjects,
         return new UnfinishedOperation(arguments, subjects, harmless, owner);
     }
 
-    UnfinishedOperation running(boolean isForced) {
+    public UnfinishedOperation running(boolean isForced) {
         List<String> all = new ArrayList<>(arguments);
         if (isForced) {
             all.add("--force");
@@ -51,7 +51,7 @@ public record UnfinishedOperation(List<String> arguments, List<String> subjects,
                 all, subjects, isHarmless, Owner.current().toString());
     }
 
-    UnfinishedOperation abandoned() {
+    public UnfinishedOperation abandoned() {
         return new UnfinishedOperation(arguments, subjects, isHarmless, "");
     }
 
@@ -61,12 +61,12 @@ public record UnfinishedOperation(List<String> arguments, List<String> subjects,
     }
 
     /** Whether this does some of what another has left. Any change of a node takes the place of an earlier one. */
-    boolean continues(UnfinishedOperation other) {
+    public boolean continues(UnfinishedOperation other) {
         return arguments.get(0).equals(other.arguments.get(0)) && !Collections.disjoint(subjects, other.subjects);
     }
 
     /** What is left of this once another has ended; empty if nothing is. */
-    Optional<UnfinishedOperation> after(UnfinishedOperation done) {
+    public Optional<UnfinishedOperation> after(UnfinishedOperation done) {
         if (!done.continues(this)) {
             return Optional.of(this);
         }

@@ -1,5 +1,6 @@
 package io.nonet.docker.internal;
 
+import nonet.internal.com.github.dockerjava.api.model.ContainerNetwork;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
@@ -179,7 +180,7 @@ record DockerMachine(
 
     @Override
     public void write(List<MachineFile> files) {
-        try (InputStream archive = FileArchive.of(GatewayContainers.admitting(docker(), this::cluster, files))) {
+        try (InputStream archive = FileArchive.of(GatewayRules.admitting(docker(), this::cluster, files))) {
             // The engine's copying also reaches a machine that is off, but takes ten times as long.
             if (isUp()) {
                 ExecResult result = link().exec(FILES_LIMIT, FileArchive.UNPACK, archive);
@@ -201,7 +202,7 @@ record DockerMachine(
                 .getNetworkSettings()
                 .getNetworks()
                 .isEmpty()) {
-            DockerNodes.connect(docker, container, network, address);
+            connect(docker, container, network, address);
         }
         docker.startContainerCmd(container).exec();
     }
@@ -437,5 +438,14 @@ record DockerMachine(
             });
         }
         return ports;
+    }
+
+    static void connect(DockerClient docker, String container, String network, String address) {
+        docker.connectToNetworkCmd()
+                .withNetworkId(network)
+                .withContainerId(container)
+                .withContainerNetwork(
+                        new ContainerNetwork().withIpamConfig(new ContainerNetwork.Ipam().withIpv4Address(address)))
+                .exec();
     }
 }

@@ -12,9 +12,7 @@ import io.nonet.topology.internal.Addresses;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
-import nonet.internal.com.github.dockerjava.api.DockerClient;
 import nonet.internal.com.github.dockerjava.api.exception.DockerException;
-import nonet.internal.com.github.dockerjava.api.model.ContainerNetwork;
 
 /** Changes the containers of a running cluster. Labels cannot be changed, so each new list of nodes is the label of a new, empty volume. */
 record DockerNodes(EngineClusters clusters, Supplier<Preflight> preflight) implements NodeProvisioner, Gateways {
@@ -61,7 +59,7 @@ record DockerNodes(EngineClusters clusters, Supplier<Preflight> preflight) imple
                 Labels.ofNode(resources.commonLabels(), node));
         try {
             container.create(preflight.get().withheldCapabilities());
-            container.start(any -> GatewayContainers.admitting(clusters.engine.docker, topology::name, files));
+            container.start(any -> GatewayRules.admitting(clusters.engine.docker, topology::name, files));
         } catch (EnvironmentUnusableException e) {
             // Without its files it would never start.
             remove(topology.name(), node);
@@ -86,20 +84,11 @@ record DockerNodes(EngineClusters clusters, Supplier<Preflight> preflight) imple
                         .withContainerId(container)
                         .exec();
             }
-            connect(clusters.engine.docker, container, cluster, addresses(cluster).of(node));
+            DockerMachine.connect(clusters.engine.docker, container, cluster, addresses(cluster).of(node));
         } catch (DockerException e) {
             throw refused("give " + node.name() + " another address", e);
         }
         return machine(cluster, node);
-    }
-
-    static void connect(DockerClient docker, String container, String network, String address) {
-        docker.connectToNetworkCmd()
-                .withNetworkId(network)
-                .withContainerId(container)
-                .withContainerNetwork(
-                        new ContainerNetwork().withIpamConfig(new ContainerNetwork.Ipam().withIpv4Address(address)))
-                .exec();
     }
 
     @Override

@@ -21,16 +21,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import nonet.internal.com.github.dockerjava.api.DockerClient;
 import nonet.internal.com.github.dockerjava.api.command.CreateContainerCmd;
 import nonet.internal.com.github.dockerjava.api.exception.ConflictException;
 import nonet.internal.com.github.dockerjava.api.exception.DockerException;
 import nonet.internal.com.github.dockerjava.api.model.Capability;
-import nonet.internal.com.github.dockerjava.api.model.Container;
 import org.apache.tools.tar.TarInputStream;
 
 /**
@@ -39,11 +35,6 @@ import org.apache.tools.tar.TarInputStream;
  */
 record GatewayContainers(EngineClusters clusters, Topology topology) {
     private static final Duration LIMIT = Duration.ofSeconds(30);
-
-    /** A node loads this file at each start of its service {@code link}. */
-    private static final String RULES = "/etc/nonet/link/rules.nft";
-
-    private static final String MARK = " # exposed";
 
     /**
      * Replaces the marked lines of the file {@code $0} by {@code $1}, and their elements in one transaction. Only an element that exists
@@ -56,7 +47,7 @@ record GatewayContainers(EngineClusters clusters, Topology topology) {
             { grep -v '%2$s$' "$0"; printf %%s "$1"; } >"$0.new"
             mv "$0.new" "$0"
             { echo "$old"; echo "$old" | sed 's/^add/delete/'; echo "$1"; } | nft -f -
-            """.formatted(Links.STARTED, MARK);
+            """.formatted(Links.STARTED, GatewayRules.MARK);
 
     Gateway open(String name, int port, Gateways.Target target) {
         ClusterResources resources = ClusterResources.find(clusters.engine.docker, topology.name());
@@ -84,7 +75,7 @@ record GatewayContainers(EngineClusters clusters, Topology topology) {
     private String freeAddress(ClusterResources resources) {
         Addresses addresses = resources.addresses().orElseThrow();
         Set<String> taken = new HashSet<>(addresses.byNode().values());
-        gateways(resources).forEach(gateway -> taken.add(gateway.getLabels().get(Labels.GATEWAY)));
+        GatewayRules.gateways(resources).forEach(gateway -> taken.add(gateway.getLabels().get(Labels.GATEWAY)));
         return IntStream.iterate(addresses.subnet().lastHost(), host -> host > 1, host -> host - 1)
                 .mapToObj(addresses.subnet()::address)
                 .filter(address -> !taken.contains(address))
@@ -125,67 +116,43 @@ record GatewayContainers(EngineClusters clusters, Topology topology) {
             return;
         }
         ClusterResources resources = ClusterResources.find(clusters.engine.docker, topology.name());
-        String lines = admissions(resources);
+        String lines = GatewayRules.admissions(resources);
         Parallel.forEach(machines(resources), machine -> {
             if (machine.isUp()) {
                 machine.run(
                         LIMIT,
                         "cannot change its rules for exposed services",
-                        List.of("sh", "-c", ADMIT, RULES, lines));
+                        List.of("sh", "-c", ADMIT, GatewayRules.RULES, lines));
             } else {
-                machine.write(List.of(new MachineFile(RULES, unmarkedRules(machine), 0644)));
+                machine.write(List.of(new MachineFile(GatewayRules.RULES, unmarkedRules(machine), 0644)));
             }
         });
-    }
-
-    /** Returns these files of a node, with new packet filter rules that admit the cluster's gateways. Asks the engine only if there are such rules. */
-    static List<MachineFile> admitting(DockerClient docker, Supplier<String> cluster, List<MachineFile> files) {
-        return files.stream()
-                .map(file -> file.path().equals(RULES) && file.content().contains(Egress.TABLE)
-                        ? new MachineFile(
-                                RULES,
-                                file.content() + admissions(ClusterResources.find(docker, cluster.get())),
-                                file.mode())
-                        : file)
-                .toList();
-    }
-
-    private static String admissions(ClusterResources resources) {
-        return gateways(resources)
-                .map(gateway -> "add element " + Egress.TABLE + " nodes { "
-                        + gateway.getLabels().get(Labels.GATEWAY) + " }" + MARK + "\n")
-                .collect(Collectors.joining());
     }
 
     /** The engine can read the files of a machine that is off. Writing them back marks them anew. */
     private String unmarkedRules(Machine machine) {
         String id = ((InContainer) machine).id();
         try (var archive = new TarInputStream(
-                clusters.engine.docker.copyArchiveFromContainerCmd(id, RULES).exec())) {
+                clusters.engine.docker.copyArchiveFromContainerCmd(id, GatewayRules.RULES).exec())) {
             archive.getNextEntry();
             return new String(archive.readAllBytes(), UTF_8)
                     .lines()
-                    .filter(line -> !line.endsWith(MARK))
+                    .filter(line -> !line.endsWith(GatewayRules.MARK))
                     .collect(Collectors.joining("\n", "", "\n"));
         } catch (IOException | DockerException e) {
-            throw new MachineException(machine.node().name(), "cannot read " + RULES + ": " + e.getMessage(), e);
+            throw new MachineException(machine.node().name(), "cannot read " + GatewayRules.RULES + ": " + e.getMessage(), e);
         }
     }
 
     void removeAll() {
         Parallel.forEach(
-                gateways(ClusterResources.find(clusters.engine.docker, topology.name())).toList(),
+                GatewayRules.gateways(ClusterResources.find(clusters.engine.docker, topology.name())).toList(),
                 gateway -> Removal.ofContainer(clusters.engine.docker, gateway.getId()));
         admit();
     }
 
     private List<Machine> machines(ClusterResources resources) {
         return clusters.machines(resources, topology, resources.addresses().orElseThrow());
-    }
-
-    private static Stream<Container> gateways(ClusterResources resources) {
-        return resources.containers().stream()
-                .filter(container -> container.getLabels().containsKey(Labels.GATEWAY));
     }
 
     /** No node's name has a dot. */

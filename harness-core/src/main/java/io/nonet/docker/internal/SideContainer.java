@@ -1,9 +1,10 @@
 package io.nonet.docker.internal;
 
+import io.nonet.cluster.internal.Machines;
+import io.nonet.cluster.internal.Provisioner;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.Capability;
 import io.nonet.cluster.internal.FileArchive;
@@ -71,21 +72,21 @@ public final class SideContainer implements AutoCloseable {
      *     or a port does not accept connections within 30 s
      */
     public static SideContainer start(
-            Cluster cluster, String name, List<MachineFile> files, List<String> command, int... ports) {
+            Cluster cluster, Provisioner provisioner, Machines machines, String name, List<MachineFile> files, List<String> command, int... ports) {
         String image = MachineImage.name(cluster.topology().versions());
-        return start(cluster, name, image, files, command, Unconfined.forSignals(), ports);
+        return start(cluster, provisioner, machines, name, image, files, command, Unconfined.forSignals(), ports);
     }
 
     private static SideContainer start(
-            Cluster cluster,
+            Cluster cluster, Provisioner provisioner, Machines machines,
             String name,
             String image,
             List<MachineFile> files,
             List<String> command,
             HostConfig host,
             int... ports) {
-        RunningCluster.of(cluster).provisioner().place().require(Capability.CONTAINERS_BESIDE);
-        DockerMachine node = (DockerMachine) RunningCluster.of(cluster).machines().all().getFirst();
+        provisioner.place().require(Capability.CONTAINERS_BESIDE);
+        DockerMachine node = (DockerMachine) machines.all().getFirst();
         SideContainer container = create(
                 node.docker(),
                 cluster.name(),
@@ -118,8 +119,8 @@ public final class SideContainer implements AutoCloseable {
      * @throws EnvironmentUnusableException as {@link #start} does
      */
     public static SideContainer startConfined(
-            Cluster cluster, String name, Optional<String> image, List<MachineFile> files, List<String> command) {
-        String nodes = RunningCluster.of(cluster).machines().all().stream().map(Machine::address).collect(Collectors.joining(", "));
+            Cluster cluster, Provisioner provisioner, Machines machines, String name, Optional<String> image, List<MachineFile> files, List<String> command) {
+        String nodes = machines.all().stream().map(Machine::address).collect(Collectors.joining(", "));
         List<String> confined = new ArrayList<>(List.of(
                 "sh",
                 "-c",
@@ -130,7 +131,7 @@ public final class SideContainer implements AutoCloseable {
         var host =
                 Unconfined.forSignals().withCapAdd(nonet.internal.com.github.dockerjava.api.model.Capability.NET_ADMIN);
         return start(
-                cluster, name, image.orElse(MachineImage.name(cluster.topology().versions())), files, confined, host);
+                cluster, provisioner, machines, name, image.orElse(MachineImage.name(cluster.topology().versions())), files, confined, host);
     }
 
     /** Returns its address on the cluster's network. */

@@ -1,6 +1,6 @@
 package io.nonet.observe.internal;
 
-import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Finding;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,6 +1,6 @@
 package io.nonet.observe.internal;
 
-import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Finding;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Timeline;
 import java.util.List;

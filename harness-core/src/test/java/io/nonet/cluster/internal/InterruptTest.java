@@ -1,5 +1,7 @@
 package io.nonet.cluster.internal;
 
+import io.nonet.cluster.internal.running.Procedure;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cluster.Cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -98,10 +100,10 @@ class InterruptTest {
     }
 
     private Procedure procedure() {
-        return new Procedure(cluster(1));
+        return cluster(1).procedure();
     }
 
-    private Cluster cluster(int port) {
+    private RunningCluster cluster(int port) {
         return StandingCluster.of(folder, node -> new Silent(node, URI.create("https://127.0.0.1:" + port)));
     }
 

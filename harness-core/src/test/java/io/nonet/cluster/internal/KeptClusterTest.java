@@ -1,8 +1,10 @@
 package io.nonet.cluster.internal;
 
+import io.nonet.cluster.testing.SilentLaunch;
+import io.nonet.cluster.internal.launch.LaunchRequest;
+import io.nonet.cluster.internal.launch.ExistingClusters;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.cluster.Cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
@@ -102,14 +104,14 @@ class KeptClusterTest {
         recordFault("process");
         engine.holds = Optional.of(cluster("next", true));
 
-        assertThatThrownBy(() -> launcher().launch(SINGLE, "run", Timeline.start(Clock.systemUTC()), new Removing()))
+        assertThatThrownBy(() -> SilentLaunch.launch(launcher(), SINGLE, LaunchRequest.Purpose.KEPT, Duration.ofMinutes(1), Timeline.start(Clock.systemUTC())))
                 .hasMessageContaining("kept was removed");
         assertThat(engine.holds).isPresent();
         assertThat(directory().faults()).exists();
     }
 
-    private ClusterLauncher launcher() {
-        return new ClusterLauncher(engine, Clock.systemUTC(), true, folder, Duration.ofHours(1), Duration.ofMinutes(1));
+    private ExistingClusters launcher() {
+        return new ExistingClusters(engine, Clock.systemUTC(), folder);
     }
 
     private ClusterDirectory directory() {
@@ -134,16 +136,6 @@ class KeptClusterTest {
 
         @Override
         public void write(List<MachineFile> files) {}
-    }
-
-    private record Removing() implements LaunchFailure {
-        @Override
-        public void failed(Cluster cluster, RuntimeException cause) {}
-
-        @Override
-        public boolean keep() {
-            return false;
-        }
     }
 
     /** Has at most one cluster, and loses the machines of each launch. */

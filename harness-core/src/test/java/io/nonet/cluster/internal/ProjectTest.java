@@ -1,5 +1,6 @@
 package io.nonet.cluster.internal;
 
+import io.nonet.cluster.internal.launch.ExistingClusters;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -9,7 +10,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -183,8 +183,8 @@ class ProjectTest {
         engine.add(name, new Lease("run-of-" + name, Owner.current(), true, LATER, directory));
     }
 
-    private ClusterLauncher in(Path folder) {
-        return new ClusterLauncher(engine, Clock.systemUTC(), true, folder, Duration.ofHours(1), Duration.ofHours(1));
+    private ExistingClusters in(Path folder) {
+        return new ExistingClusters(engine, Clock.systemUTC(), folder);
     }
 
     private static final class Engine implements PartialProvisioner {

@@ -1,7 +1,7 @@
 package io.nonet.cluster.testing;
 
-import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.ClusterLauncher;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.cluster.internal.launch.ExistingClusters;
 import io.nonet.cluster.internal.Access;
 import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Machine;
@@ -34,25 +34,21 @@ public final class StandingCluster {
      * @param folder for the operator's certificate
      * @param machines creates the machine of a node
      */
-    public static Cluster of(Path folder, Function<NodeSpec, Machine> machines) {
+    public static RunningCluster of(Path folder, Function<NodeSpec, Machine> machines) {
         return of(folder, machines, System::nanoTime);
     }
 
     /** The same, with a clock for the timeline. */
-    public static Cluster of(Path folder, Function<NodeSpec, Machine> machines, LongSupplier nanos) {
+    public static RunningCluster of(Path folder, Function<NodeSpec, Machine> machines, LongSupplier nanos) {
         return of(TOPOLOGY, folder, machines, nanos);
     }
 
     /** The same, with other settings or versions for the nine nodes. */
-    public static Cluster of(Topology topology, Path folder, Function<NodeSpec, Machine> machines, LongSupplier nanos) {
+    public static RunningCluster of(Topology topology, Path folder, Function<NodeSpec, Machine> machines, LongSupplier nanos) {
         ClusterDirectory.of(folder, TOPOLOGY.name()).write(new Access(SECRETS.caCertificatePem(), SECRETS.operator()));
-        return new ClusterLauncher(
+        return new ExistingClusters(
                         new Found(topology, machines),
-                        Clock.systemUTC(),
-                        true,
-                        folder,
-                        ClusterSecrets.DEFAULT_LIFETIME,
-                        ClusterLauncher.DEFAULT_LIMIT)
+                        Clock.systemUTC(), folder)
                 .attach(TOPOLOGY.name(), new Timeline(Clock.systemUTC(), nanos));
     }
 

@@ -1,6 +1,6 @@
 package io.nonet.jobs.internal;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.Machines;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.nonet.client.ClientException;
@@ -10,7 +10,7 @@ import io.nonet.cluster.internal.ServiceControl;
 import io.nonet.topology.NodeSpec;
 
 /** Tells what happens to a client's tasks when its Nomad agent is stopped, according to the settings that the agent reports. */
-public record ClientAgent(Cluster cluster, NodeSpec client) {
+public record ClientAgent(Cluster cluster, Machines machines, NodeSpec client) {
     public boolean drainsAtStop() {
         JsonNode settings = settings();
         return leaves(settings) && settings.at("/Client/Drain").isObject();
@@ -23,7 +23,7 @@ public record ClientAgent(Cluster cluster, NodeSpec client) {
 
     /** Restarts it for Nonet's own ends. An agent that would leave is killed, so that its tasks stay and it remains eligible. */
     public void restartWithoutLeaving() {
-        ServiceControl services = RunningCluster.of(cluster).machines().of(client).services();
+        ServiceControl services = machines.of(client).services();
         if (leaves(settings())) {
             services.killAndKeepDown(Service.NOMAD);
             services.start(Service.NOMAD);

@@ -2,7 +2,7 @@ package io.nonet.jobs.internal;
 
 import static io.nonet.observe.Observation.AllocationChanged.REMOVED;
 
-import io.nonet.chaos.internal.workload.RepeatedWork;
+import io.nonet.cluster.internal.RepeatedWork;
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.Deployment;

@@ -16,7 +16,7 @@ public final class ClusterAssert extends AbstractAssert<ClusterAssert, Cluster> 
     }
 
     /**
-     * All conditions of {@linkplain io.nonet.cluster.internal.ReadinessCheck readiness} hold: members, leaders, voters, a write and a consistent read,
+     * All conditions of {@linkplain io.nonet.cluster.internal.running.ReadinessCheck readiness} hold: members, leaders, voters, a write and a consistent read,
      * clients and their drivers, the catalog.
      */
     public ClusterAssert isHealthy() {

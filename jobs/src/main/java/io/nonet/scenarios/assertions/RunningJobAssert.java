@@ -2,7 +2,7 @@ package io.nonet.scenarios.assertions;
 
 import io.nonet.jobs.internal.running.SubmittedJob;
 import io.nonet.jobs.internal.running.ClusterJob;
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.client.nomad.Allocation;
@@ -115,7 +115,7 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
     private Optional<String> requireHealthyNow(JobVersion version, int count, Uptime uptime) {
         List<AllocationHealth> byAgents = health(version);
         ClientView view = new ClientView(
-                actual.cluster(),
+                actual.cluster(), cluster().machines(),
                 version.model(),
                 byAgents.stream().map(AllocationHealth::allocation).toList());
         // A task may serve for seconds before Nomad knows that it has started, as during an election.
@@ -156,7 +156,7 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
                         .findFirst());
         if (unproven.isEmpty()) {
             EarlyExitCheck.watch(
-                    actual.cluster(),
+                    cluster(),
                     version,
                     all.stream()
                             .filter(AllocationHealth::isHealthy)
@@ -261,7 +261,7 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
         Supplier<Reported> look = () -> {
             List<Allocation> own =
                     actual.allocations().stream().filter(version::has).toList();
-            return new Reported(own, new ClientView(actual.cluster(), version.model(), own));
+            return new Reported(own, new ClientView(actual.cluster(), cluster().machines(), version.model(), own));
         };
         Predicate<Reported> isComplete = seen -> seen.allocations().stream().noneMatch(seen.view()::awaitsReport);
         Reported first = look.get();
@@ -311,7 +311,7 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
                     "Expected job %s to run one allocation of each name, but it has no allocations%s",
                     actual.id(), all.isEmpty() ? "" : " of the version that was last submitted");
         }
-        ClientView view = new ClientView(actual.cluster(), version.model(), all);
+        ClientView view = new ClientView(actual.cluster(), cluster().machines(), version.model(), all);
         List<Allocation> overlapping = overlapping(
                 all.stream()
                         .filter(one -> view.runs(one) && !view.isStopping(one))
@@ -335,7 +335,7 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
      */
     public RunningJobAssert neverOverlapped() {
         JobVersion version = version();
-        Duration limit = RunningCluster.of(actual.cluster()).systems().withSlack(Polling.READY_AGAIN);
+        Duration limit = cluster().systems().withSlack(Polling.READY_AGAIN);
         AtomicReference<List<Overlap>> found = new AtomicReference<>(List.of());
         AtomicReference<Optional<String>> open = new AtomicReference<>(Optional.of("Nomad does not answer"));
         try {
@@ -345,7 +345,7 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
                     .until(() -> {
                         List<Evaluation> evaluations = version.history().evaluations();
                         List<Allocation> all = actual.allocations();
-                        ClientView view = new ClientView(actual.cluster(), version.model(), all);
+                        ClientView view = new ClientView(actual.cluster(), cluster().machines(), version.model(), all);
                         List<Overlap> overlaps = Overlaps.of(actual.cluster(), version, all, view);
                         Optional<String> unknown = Overlaps.openQuestion(evaluations, all, view);
                         found.set(overlaps);
@@ -454,4 +454,6 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
                         allocation.clientStatus(),
                         allocation.desiredStatus());
     }
+
+private RunningCluster cluster() { return SubmittedJob.of(actual).cluster(); }
 }

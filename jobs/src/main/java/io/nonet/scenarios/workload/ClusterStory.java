@@ -1,7 +1,7 @@
 package io.nonet.scenarios.workload;
 
 import io.nonet.support.internal.Resources;
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.chaos.Fault;
 import io.nonet.chaos.Injection;
 import io.nonet.chaos.internal.ShippedJobs;
@@ -99,7 +99,7 @@ public interface ClusterStory {
     /** One of the jobs in this artifact, such as {@code web}, for the datacenters, pools and drivers of the cluster's clients. */
     default JobSpec shipped(String job) {
         String text = Resources.text(ClusterStory.class, "/jobs/" + job + ".nomad");
-return ShippedJobs.fit(cluster().nomad().jobs().parse(text, false), cluster());
+return ShippedJobs.fit(cluster().nomad().jobs().parse(text, false), cluster(), RunningCluster.of(cluster()).machines());
     }
 
     /** Runs a job as a step; see {@link RunningJob#run(Cluster, JobSpec)}. */

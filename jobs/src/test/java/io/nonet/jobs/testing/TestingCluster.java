@@ -1,8 +1,8 @@
 package io.nonet.jobs.testing;
 
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.jobs.internal.running.ClusterJob;
 import io.nonet.client.nomad.JobSpec;
-import io.nonet.cluster.Cluster;
 import io.nonet.cluster.testing.StandingCluster;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.topology.Topology;
@@ -28,7 +28,7 @@ import okhttp3.tls.HeldCertificate;
 public final class TestingCluster implements AutoCloseable {
     private final Map<String, Function<RecordedRequest, MockResponse>> answers = new ConcurrentHashMap<>();
     private final MockWebServer server = new MockWebServer();
-    private final Cluster cluster;
+    private final RunningCluster cluster;
 
     /** @param folder gets the operator's certificate */
     public TestingCluster(Path folder) {
@@ -93,7 +93,7 @@ public final class TestingCluster implements AutoCloseable {
         return new MockResponse.Builder().code(status).body(body).build();
     }
 
-    public Cluster cluster() {
+    public RunningCluster cluster() {
         return cluster;
     }
 

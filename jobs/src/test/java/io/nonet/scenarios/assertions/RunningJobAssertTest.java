@@ -1,6 +1,5 @@
 package io.nonet.scenarios.assertions;
 
-import io.nonet.cluster.internal.RunningCluster;
 import static io.nonet.scenarios.assertions.NonetAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -115,7 +114,7 @@ class RunningJobAssertTest {
     void anAllocationOnAMachineThatIsOffIsNotHealthyWhateverTheServersSay() throws IOException {
         runs(allocation(FIRST, 0, "running"), allocation(SECOND, 1, "running"));
         passes(FIRST, SECOND);
-        Files.writeString(RunningCluster.of(agents.cluster()).directory().faults(), """
+        Files.writeString(agents.cluster().directory().faults(), """
                 [{"id": "f1", "fault": {"type": "machine", "node": "nomad-client-1"}, "since": "2030-01-02T03:04:05Z", "proof": "off"}]""");
 
         assertThatThrownBy(() -> assertThat(web).hasHealthyAllocations(2))

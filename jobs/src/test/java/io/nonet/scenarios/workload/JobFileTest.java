@@ -82,8 +82,8 @@ class JobFileTest {
         Path broken = Files.writeString(folder.resolve("broken.json"), "{\"Job\":\n oops}");
 
         try (TestingCluster agents = new TestingCluster(folder)) {
-            assertThat(JobParser.of(JobFile.read(file)).parse(agents.cluster()).id()).isEqualTo("web");
-            assertThatThrownBy(() -> JobParser.of(JobFile.read(broken)).parse(agents.cluster()))
+            assertThat(JobParser.of(JobFile.read(file)).parse(agents.cluster(), agents.cluster().directory(), agents.cluster().machines(), agents.cluster().systems()).id()).isEqualTo("web");
+            assertThatThrownBy(() -> JobParser.of(JobFile.read(broken)).parse(agents.cluster(), agents.cluster().directory(), agents.cluster().machines(), agents.cluster().systems()))
                     .isInstanceOf(JobFileException.class)
                     .hasMessageStartingWith(broken + ": expected a job in JSON, found a syntax error at line 2");
         }

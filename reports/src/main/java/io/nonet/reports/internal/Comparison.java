@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.observe.Observation.Check;
 import io.nonet.observe.Observation.Measurement;
-import io.nonet.observe.internal.VisibleText;
+import io.nonet.support.internal.VisibleText;
 import io.nonet.reports.model.RequestStats.Counts;
 import io.nonet.reports.model.RequestStats.Counts.Latencies;
 import io.nonet.reports.model.RunReport;

@@ -195,7 +195,7 @@ public final class ClusterOutcome {
     }
 
     /** The node that led just before this time since the run began; empty if none did, or if the record does not show it. */
-    Optional<String> leaderBefore(ClusterSystem system, long nanos) {
+    public Optional<String> leaderBefore(ClusterSystem system, long nanos) {
         Optional<String> leader = Optional.empty();
         for (TimedObservation<LeaderChanged> seen : changes.ofType(LeaderChanged.class)) {
             if (seen.observation().system() == system && seen.nanos() < nanos) {
@@ -211,7 +211,7 @@ public final class ClusterOutcome {
     }
 
     /** The same, with the number of faults that were never healed. */
-    String summary(long activeFaults) {
+    public String summary(long activeFaults) {
         List<String> sentences = new ArrayList<>();
         addMachines(lasting(Kind.MACHINES_OFF).mapToInt(Event::count).sum(), "down at the end", sentences);
         Stream.of(ClusterSystem.values())

@@ -219,7 +219,7 @@ public record FaultReport(
     }
 
     /** Returns a text such as {@code f1 partition: from 6.9 s to 15.7 s consul-0 was cut off from 8 nodes.} */
-    String sentence() {
+    public String sentence() {
         String begun = Words.seconds(fromNanos());
         String end = at(FaultStage.HEALED).map(Words::seconds).orElse("the end");
         return label(id, kind) + ": "

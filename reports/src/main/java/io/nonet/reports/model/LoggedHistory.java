@@ -115,7 +115,7 @@ final class LoggedHistory {
      */
     long firstEffect(Fault fault, long fromNanos, long toNanos) {
         long first = toNanos;
-        if (fault.affected().filter(affected -> hits(affected, system)).isEmpty()) {
+        if (fault.affected().filter(affected -> Words.hits(affected, system)).isEmpty()) {
             return first;
         }
         Optional<String> node = fault.affected().flatMap(Fault.Affected::node);
@@ -133,12 +133,6 @@ final class LoggedHistory {
             }
         }
         return first;
-    }
-
-    /** Whether a fault is one of this system's agent or traffic, or of all on its nodes. */
-    static boolean hits(Fault.Affected affected, ClusterSystem system) {
-        return affected.service().map(Words.of(system)::equals).orElse(true)
-                && affected.system().map(system::equals).orElse(true);
     }
 
     /** Passes on the leader and the members at {@code fromNanos}, and each later change with its time. Call it once. */
@@ -169,7 +163,7 @@ final class LoggedHistory {
     private void add(TimedObservation<Fault> seen) {
         Fault fault = seen.observation();
         Optional<String> node =
-                fault.affected().filter(affected -> hits(affected, system)).flatMap(Fault.Affected::node);
+                fault.affected().filter(affected -> Words.hits(affected, system)).flatMap(Fault.Affected::node);
         if (node.isEmpty()) {
             return;
         }

@@ -236,6 +236,6 @@ final class OutcomeReader {
             gaps.add(
                     "The record has no logs of " + String.join(", ", missing) + ", so what happened there is unknown.");
         }
-        work.warningsOfSaving().stream().map(Narrative::sentence).forEach(gaps::add);
+        work.warningsOfSaving().stream().map(Words::sentence).forEach(gaps::add);
     }
 }

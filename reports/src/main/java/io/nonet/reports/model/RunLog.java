@@ -53,8 +53,6 @@ import java.util.stream.Stream;
  * happened around them, then other events, then what agents logged.
  */
 final class RunLog {
-    /** The name of the failure of a run that did not pass, though nothing else failed. */
-    static final String ENDED = "the run ended";
 
     private static final String RUN = "run";
     private static final String HISTORY = "history check did not hold: ";
@@ -265,7 +263,7 @@ final class RunLog {
             addInFull(nanos, words(test), test.stackTrace());
         } else if (seen instanceof RunFinished finished && finished.verdict() != Verdict.PASSED && failures.isEmpty()) {
             // Usually the run ended because of a failure that is already listed.
-            addFailure(nanos, ENDED, finished.reason());
+            addFailure(nanos, Words.ENDED, finished.reason());
         }
     }
 

@@ -1,5 +1,8 @@
 package io.nonet.reports.model;
 
+import io.nonet.observe.Observation.NodeRegistered;
+import io.nonet.observe.Observation.MembersChanged;
+import io.nonet.observe.Observation.AllocationChanged;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.observe.ClusterSystem;
@@ -69,6 +72,11 @@ import org.jspecify.annotations.Nullable;
  * only where they are missing.
  */
 public final class RunReader {
+
+    private static final Set<Class<?>> CHANGES =
+            Set.of(LeaderChanged.class, MembersChanged.class, NodeRegistered.class, AllocationChanged.class);
+
+
     /** 2 GiB, or some 8 million observations, which are read within minutes. */
     static final long MAX_BYTES = 2L << 30;
 
@@ -441,7 +449,7 @@ public final class RunReader {
         log.addCommands(lastNanos, work.commands());
         AgentHistory agents = new AgentHistory(files.first());
         List<String> names = files.read(List.of(log::addLogLine, agents));
-        List<TimedObservation<?>> all = work.with(agents);
+        List<TimedObservation<?>> all = agents.with(work);
         add(agents, all);
         outcome = OutcomeReader.read(work, agents, new Observations(all));
         boolean isSilent = agents.servers(ClusterSystem.NOMAD).stream()
@@ -486,4 +494,22 @@ public final class RunReader {
         groups.removeIf(group -> group.lanes().isEmpty());
         return LaneBuilder.limited(groups, MAX_BARS);
     }
+
+
+    /**
+     * Returns the changes in the order of time, from the end of the launch on.
+     *
+     * @throws io.nonet.observe.files.internal.RunFileException if the run cannot be read
+     */
+    public static List<TimedObservation<?>> readChanges(Path runFile) {
+        KeptRun run = KeptRun.of(runFile);
+        List<TimedObservation<?>> launch =
+                RunFileReader.read(runFile).observations().all();
+        AgentHistory agents = new AgentHistory(launch.get(0));
+        new NodeFiles(run.folder().resolve(NodeFiles.FOLDER), launch.get(0)).read(List.of(agents));
+        return agents.with(new WorkByHand(run, launch.get(0), launch.getLast().nanos())).stream()
+                        .filter(seen -> CHANGES.contains(seen.observation().getClass()))
+                        .toList();
+    }
+
 }

@@ -1,5 +1,6 @@
 package io.nonet.reports.model;
 
+import io.nonet.reports.model.internal.RunTitle;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
@@ -70,6 +71,8 @@ public record RunReport(
         List<TypedCommand> commands,
         Diagnosis diagnosis,
         ClusterOutcome outcome) {
+
+
     private static final List<String> VERDICTS = List.of(
             "failed", "incomplete", "inconclusive", "vacuous", "unsupported", "passed", Ending.RECORDED, "skipped");
 
@@ -170,7 +173,7 @@ public record RunReport(
 
     /** The scenario or class, and the test's name in words; untrusted text. */
     public String title() {
-        return Narrative.title(started.name(), started.displayName());
+        return RunTitle.title(started.name(), started.displayName());
     }
 
     /** Returns this report without its largest parts, for lists of many runs. */
@@ -223,7 +226,7 @@ public record RunReport(
             Optional<StepKind> stepKind,
             Optional<String> id) {
 
-        boolean is(StepKind wanted) {
+        public boolean is(StepKind wanted) {
             return stepKind.equals(Optional.of(wanted));
         }
 

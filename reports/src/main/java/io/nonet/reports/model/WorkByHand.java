@@ -1,5 +1,6 @@
 package io.nonet.reports.model;
 
+import java.util.function.BiFunction;
 import io.nonet.observe.ClusterSystem;
 import io.nonet.observe.FaultStage;
 import io.nonet.observe.Observation;
@@ -157,13 +158,17 @@ final class WorkByHand {
         return gathered.values(Step.class).stream().map(Step::description).toList();
     }
 
-    /** All observations in the order of time, with those that follow from the agents' logs. */
-    List<TimedObservation<?>> with(AgentHistory agents) {
+/**
+ * All observations of the commands and of the gathering, on the clock of the run.
+ *
+ * @param dated gives an observation its time, which is not before the second argument
+ */
+List<TimedObservation<?>> observations(BiFunction<TimedObservation<?>, Long, TimedObservation<?>> dated) {
         List<TimedObservation<?>> all = new ArrayList<>();
         for (RecordedCommand command : recorded) {
             long earliest = launchNanos;
             for (TimedObservation<?> own : command.observations().all()) {
-                TimedObservation<?> seen = agents.dated(onRunClock(own), earliest);
+                TimedObservation<?> seen = dated.apply(onRunClock(own), earliest);
                 // The record has the whole logs.
                 if (!(seen.observation() instanceof Observation.AgentLog)) {
                     all.add(seen);
@@ -177,6 +182,8 @@ final class WorkByHand {
         gathered.all().stream()
                 .filter(seen -> !(seen.observation() instanceof NodeState))
                 .forEach(seen -> all.add(onRunClock(seen)));
-        return agents.merged(all, this, launchNanos);
+        return all;
     }
+
+long launchNanos() { return launchNanos; }
 }

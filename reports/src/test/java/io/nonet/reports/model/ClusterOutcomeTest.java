@@ -1,5 +1,6 @@
 package io.nonet.reports.model;
 
+import io.nonet.reports.summary.internal.Narrative;
 import static io.nonet.reports.TestingRun.BEGUN;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;

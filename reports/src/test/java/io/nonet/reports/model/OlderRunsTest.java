@@ -1,5 +1,6 @@
 package io.nonet.reports.model;
 
+import io.nonet.reports.summary.internal.Narrative;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.observe.ClusterSystem;

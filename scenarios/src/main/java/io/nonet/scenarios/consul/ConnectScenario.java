@@ -2,7 +2,7 @@ package io.nonet.scenarios.consul;
 
 import io.nonet.jobs.internal.running.TrafficSender;
 import io.nonet.jobs.internal.running.JobWaits;
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.Fault;
@@ -12,7 +12,6 @@ import io.nonet.chaos.link.Effect;
 import io.nonet.chaos.link.Partition;
 import io.nonet.chaos.link.Scope;
 import io.nonet.client.consul.Consistency;
-import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.TimingError;
 import io.nonet.junit.Needs;
 import io.nonet.junit.NonetTest;
@@ -42,7 +41,7 @@ import org.junit.jupiter.api.Test;
         name = "connect",
         summary = "The mesh obeys intentions, needs no leader, and avoids a dead sidecar.",
         typicalSeconds = 110)
-record ConnectScenario(Cluster cluster, Story story) implements ClusterStory {
+record ConnectScenario(RunningCluster cluster, Story story) implements ClusterStory {
     /** So many answers in a row do not all come from one of two instances by chance. */
     private static final int IN_A_ROW = 50;
 
@@ -92,7 +91,7 @@ record ConnectScenario(Cluster cluster, Story story) implements ClusterStory {
                         await(
                                         "no leader",
                                         SOON.plus(WITHOUT_LEADER)
-                                                .plus(RunningCluster.of(cluster).systems().consul()
+                                                .plus(cluster.systems().consul()
                                                         .timers()
                                                         .slack()))
                                 .during(WITHOUT_LEADER),
@@ -163,7 +162,7 @@ record ConnectScenario(Cluster cluster, Story story) implements ClusterStory {
     }
 
     private ServiceTraffic traffic() {
-        ServiceTraffic traffic = TrafficSender.discovering(cluster, "front");
+        ServiceTraffic traffic = TrafficSender.discovering(cluster, cluster.machines(), "front");
         try {
             check(
                     "calls go through the mesh to both instances",

@@ -2,7 +2,7 @@ package io.nonet.scenarios.consul;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.chaos.internal.workload.RepeatedWork;
+import io.nonet.cluster.internal.RepeatedWork;
 import io.nonet.client.consul.Answer;
 import io.nonet.client.consul.BlockingQuery;
 import io.nonet.client.consul.ConsulClient;

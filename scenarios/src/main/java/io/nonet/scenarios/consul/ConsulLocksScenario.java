@@ -2,7 +2,7 @@ package io.nonet.scenarios.consul;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.chaos.internal.workload.RepeatedWork;
+import io.nonet.cluster.internal.RepeatedWork;
 import io.nonet.client.consul.KeyValue;
 import io.nonet.client.consul.KeyValues;
 import io.nonet.client.consul.SessionSpec;

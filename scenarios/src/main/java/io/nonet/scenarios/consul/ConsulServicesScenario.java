@@ -1,6 +1,6 @@
 package io.nonet.scenarios.consul;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,7 +9,6 @@ import io.nonet.client.consul.HealthCheck;
 import io.nonet.client.consul.ServiceCheck;
 import io.nonet.client.consul.ServiceInstance;
 import io.nonet.client.consul.ServiceRegistration;
-import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
@@ -35,7 +34,7 @@ import org.junit.jupiter.api.Test;
         name = "consul-services",
         summary = "Every agent finds healthy services, by its API and by DNS.",
         typicalSeconds = 15)
-record ConsulServicesScenario(Cluster cluster, Story story) implements ClusterStory {
+record ConsulServicesScenario(RunningCluster cluster, Story story) implements ClusterStory {
     private static final String SERVICE = "parcels";
     private static final String CHECK = "parcels-works";
     private static final int PORT = 7000;
@@ -52,7 +51,7 @@ record ConsulServicesScenario(Cluster cluster, Story story) implements ClusterSt
                 "register an instance with the agent of each node",
                 () -> nodes.forEach(node -> register(node, PORT, HEALTHY)));
         Map<String, String> all = nodes.stream()
-                .collect(toMap(NodeSpec::name, node -> RunningCluster.of(cluster).machines().of(node).address()));
+                .collect(toMap(NodeSpec::name, node -> cluster.machines().of(node).address()));
         check("every agent finds all instances at their addresses", () -> checkEveryAgentFinds(all));
         step("report all instances as failed", () -> nodes.forEach(node -> report(node, CheckStatus.CRITICAL)));
         check("no agent finds an instance", () -> checkEveryAgentFinds(Map.of()));
@@ -109,7 +108,7 @@ record ConsulServicesScenario(Cluster cluster, Story story) implements ClusterSt
     @DisplayName("Consul drops a service that fails its HTTP check")
     void aServiceThatDoesNotAnswerIsLeftOut() {
         NodeSpec node = clients().get(1);
-        try (var server = new WebServer(RunningCluster.of(cluster).machines().of(node))) {
+        try (var server = new WebServer(cluster.machines().of(node))) {
             ServiceCheck http = ServiceCheck.http(CHECK, "http://127.0.0.1:" + WebServer.PORT + "/", INTERVAL);
             step(
                     "register a service with an HTTP check every " + INTERVAL.toSeconds() + " s",
@@ -150,7 +149,7 @@ record ConsulServicesScenario(Cluster cluster, Story story) implements ClusterSt
 
         check(
                 "DNS reports that an unknown service does not exist",
-                () -> assertThat(new Dns(RunningCluster.of(cluster).machines().of(clients().get(0))).addresses("nobodys"))
+                () -> assertThat(new Dns(cluster.machines().of(clients().get(0))).addresses("nobodys"))
                         .isEqualTo(new DnsAnswer(3, List.of(), List.of())));
     }
 
@@ -163,14 +162,14 @@ record ConsulServicesScenario(Cluster cluster, Story story) implements ClusterSt
     /** Asks the agents of a Consul server, a Nomad server and a client. With ACLs only clients have a token for DNS. */
     private void checkDns(List<NodeSpec> nodes, List<Integer> ports) {
         List<String> addresses =
-                nodes.stream().map(node -> RunningCluster.of(cluster).machines().of(node).address()).toList();
+                nodes.stream().map(node -> cluster.machines().of(node).address()).toList();
         for (NodeSpec asked : cluster.topology().acl()
                 ? clients()
                 : List.of(
                         cluster.topology().consulServers().get(0),
                         cluster.topology().nomadServers().get(0),
                         clients().get(0))) {
-            Dns dns = new Dns(RunningCluster.of(cluster).machines().of(asked));
+            Dns dns = new Dns(cluster.machines().of(asked));
             await("DNS of " + asked.name(), AgentsView.KNOWN_TO_SERVERS).untilAsserted(() -> {
                 assertThat(dns.addresses(SERVICE).addresses())
                         .as("A records, by the agent of %s", asked.name())

@@ -1,6 +1,6 @@
 package io.nonet.scenarios.consul;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.Injection;
@@ -8,7 +8,6 @@ import io.nonet.chaos.ProcessFault;
 import io.nonet.chaos.ProcessFault.Action;
 import io.nonet.client.consul.ServiceRegistration;
 import io.nonet.client.consul.SessionSpec;
-import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Service;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
@@ -35,7 +34,7 @@ import org.junit.jupiter.api.Test;
         name = "lost-consul-agent",
         summary = "Consul drops the services of a dead agent and lists them on its return.",
         typicalSeconds = 30)
-record LostAgentScenario(Cluster cluster, Story story) implements ClusterStory {
+record LostAgentScenario(RunningCluster cluster, Story story) implements ClusterStory {
     private static final String SERVICE = "parcels";
     private static final String LOCK = "parcels/sorter";
     /** For the supervisor to start the agent, and for the agent to join the servers by its {@code retry_join}. */
@@ -84,7 +83,7 @@ record LostAgentScenario(Cluster cluster, Story story) implements ClusterStory {
     @Test
     @DisplayName("a job keeps running while its client has no Consul agent")
     void aJobLivesOnWithoutTheAgentOfItsClient() {
-        try (var workload = WorkloadSteps.begin(cluster, story)) {
+        try (var workload = WorkloadSteps.begin(cluster, cluster.machines(), story)) {
             RunningJob web = workload.run("web", clients().size());
             Set<String> allocations = web.runningIds();
             try (var instances = Instances.follow(cluster.consul(), web.id(), cluster.timeline());
@@ -161,7 +160,7 @@ record LostAgentScenario(Cluster cluster, Story story) implements ClusterStory {
      * which runs all nodes on two cores, covers passing the change on to the servers.
      */
     private Bound failureSeen() {
-        Bound gossip = GossipSettings.failureSeen(RunningCluster.of(cluster).systems().consul());
+        Bound gossip = GossipSettings.failureSeen(cluster.systems().consul());
         return new Bound(gossip.limit() + 5, "s", gossip.formula() + " + 5 s for a busy machine");
     }
 }

@@ -1,6 +1,6 @@
 package io.nonet.scenarios.internal;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.nomad.Allocation;
@@ -8,7 +8,6 @@ import io.nonet.client.nomad.DrainSpec;
 import io.nonet.client.nomad.JobStub;
 import io.nonet.client.nomad.Node.LastDrain;
 import io.nonet.client.nomad.Nodes;
-import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Workarounds;
 import io.nonet.junit.Story;
 import io.nonet.observe.Observation.NodeState;
@@ -24,7 +23,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Drains a client, as steps of a test. */
-public record Drain(Cluster cluster, Story story, NodeSpec node, DrainSpec spec) implements ClusterStory {
+public record Drain(RunningCluster cluster, Story story, NodeSpec node, DrainSpec spec) implements ClusterStory {
     /** After the deadline the last tasks are stopped: time for {@code shutdown_delay}, {@code kill_timeout} and status updates. */
     private static final Duration AFTER_DEADLINE = Duration.ofMinutes(1);
     /** The time allowed for drains without a deadline, or with an early one. */
@@ -101,7 +100,7 @@ public record Drain(Cluster cluster, Story story, NodeSpec node, DrainSpec spec)
 
     /** One process for each task on the client, even if Nomad no longer knows it: its executor, or the shim of its container. */
     private List<MachineProcess> taskProcesses() {
-        return MachineProcess.matching(RunningCluster.of(cluster).machines().of(node), MachineProcess.EXECUTOR + "|containerd-shim");
+        return MachineProcess.matching(cluster.machines().of(node), MachineProcess.EXECUTOR + "|containerd-shim");
     }
 
     private String id() {

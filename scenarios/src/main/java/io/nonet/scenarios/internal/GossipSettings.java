@@ -1,6 +1,6 @@
 package io.nonet.scenarios.internal;
 
-import io.nonet.cluster.internal.AgentSystem;
+import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.internal.AgentTimers;
 import io.nonet.observe.Bound;
 import java.time.Duration;

@@ -1,8 +1,7 @@
 package io.nonet.scenarios.internal;
 
-import io.nonet.cluster.internal.RunningCluster;
-import io.nonet.cluster.internal.AgentSystem;
-import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.Machines;
+import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.topology.NodeSpec;
 import java.util.List;
 import java.util.Optional;
@@ -24,8 +23,8 @@ public record RaftLog(String text) {
     /** A server that is cut off writes this much in some minutes. */
     private static final int LINES = 2000;
 
-    public static RaftLog of(Cluster cluster, AgentSystem system, NodeSpec server) {
-        return new RaftLog(RunningCluster.of(cluster).machines().of(server).log(system.service(), LINES));
+    public static RaftLog of(Machines machines, AgentSystem system, NodeSpec server) {
+        return new RaftLog(machines.of(server).log(system.service(), LINES));
     }
 
     /** The state that the server entered last, such as {@code candidate}; empty if it logged none. */

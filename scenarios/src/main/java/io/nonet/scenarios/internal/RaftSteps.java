@@ -1,6 +1,6 @@
 package io.nonet.scenarios.internal;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,8 +11,7 @@ import io.nonet.chaos.Injections;
 import io.nonet.chaos.NetworkFault;
 import io.nonet.chaos.link.Partition;
 import io.nonet.client.MemberStatus;
-import io.nonet.cluster.internal.AgentSystem;
-import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.internal.AgentTimers;
 import io.nonet.cluster.internal.KnownDifference;
 import io.nonet.cluster.internal.TimingError;
@@ -41,7 +40,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Steps and checks that scenarios share about the servers of Consul or Nomad, which elect a leader by Raft. */
-public record RaftSteps(Cluster cluster, Story story, AgentSystem system) implements ClusterStory {
+public record RaftSteps(RunningCluster cluster, Story story, AgentSystem system) implements ClusterStory {
     public static final Duration CALL_TIMEOUT = Duration.ofSeconds(1);
     /** The time allowed for writes that should all succeed, even on a busy machine. */
     public static final Duration LONG_CALL_TIMEOUT = Duration.ofSeconds(10);
@@ -56,12 +55,12 @@ public record RaftSteps(Cluster cluster, Story story, AgentSystem system) implem
     /** The number of attempts that is enough for each server that is cut off. An attempt ends with a refusal or a timeout. */
     private static final int ENOUGH_ATTEMPTS = 5;
 
-    public static RaftSteps consul(Cluster cluster, Story story) {
-        return new RaftSteps(cluster, story, RunningCluster.of(cluster).systems().consul());
+    public static RaftSteps consul(RunningCluster cluster, Story story) {
+        return new RaftSteps(cluster, story, cluster.systems().consul());
     }
 
-    public static RaftSteps nomad(Cluster cluster, Story story) {
-        return new RaftSteps(cluster, story, RunningCluster.of(cluster).systems().nomad());
+    public static RaftSteps nomad(RunningCluster cluster, Story story) {
+        return new RaftSteps(cluster, story, cluster.systems().nomad());
     }
 
     /** Finds the leader that all servers agree on, as a step. */
@@ -398,7 +397,7 @@ public record RaftSteps(Cluster cluster, Story story, AgentSystem system) implem
     }
 
     private RaftLog log(NodeSpec server) {
-        return RaftLog.of(cluster, system, server);
+        return RaftLog.of(cluster.machines(), system, server);
     }
 
     /** Whether a server that is cut off holds pre-votes. It goes by the log, since Consul's configuration can turn them off. */

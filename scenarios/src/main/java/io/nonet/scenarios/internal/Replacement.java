@@ -1,6 +1,6 @@
 package io.nonet.scenarios.internal;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.AgentSystems;
 import static io.nonet.cluster.internal.AgentTimers.seconds;
 import static io.nonet.scenarios.workload.Polling.await;
 
@@ -33,22 +33,22 @@ public final class Replacement {
     private final Heartbeats heartbeats;
     private final AgentTimers timers;
 
-    private Replacement(Cluster cluster, Story story, Duration rescheduleDelay) {
+    private Replacement(Cluster cluster, AgentSystems systems, Story story, Duration rescheduleDelay) {
         this.cluster = cluster;
         this.story = story;
         this.rescheduleDelay = rescheduleDelay;
-        this.heartbeats = new Heartbeats(cluster, story);
-        this.timers = RunningCluster.of(cluster).systems().nomad().timers();
+        this.heartbeats = new Heartbeats(cluster, systems, story);
+        this.timers = systems.nomad().timers();
     }
 
     /** Call this before the client is lost: it remembers the leader's term. */
-    public static Replacement expected(Cluster cluster, Story story) {
-        return expected(cluster, story, Duration.ZERO);
+    public static Replacement expected(Cluster cluster, AgentSystems systems, Story story) {
+        return expected(cluster, systems, story, Duration.ZERO);
     }
 
     /** Expects the replacement of tasks that Nomad may replace only after the {@code delay} in their job's {@code reschedule} block. */
-    public static Replacement expected(Cluster cluster, Story story, Duration rescheduleDelay) {
-        return new Replacement(cluster, story, rescheduleDelay);
+    public static Replacement expected(Cluster cluster, AgentSystems systems, Story story, Duration rescheduleDelay) {
+        return new Replacement(cluster, systems, story, rescheduleDelay);
     }
 
     /** Waits until the current leader has received a heartbeat from each of these clients, even if it was elected meanwhile. */

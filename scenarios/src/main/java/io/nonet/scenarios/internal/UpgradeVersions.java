@@ -68,7 +68,7 @@ public final class UpgradeVersions implements TestInstancePreConstructCallback {
      * @throws EnvironmentUnusableException if the upgrade is not supported, or changes nothing
      * @throws io.nonet.topology.TopologyException if a property is not a version
      */
-    static Topology upgraded(ScenarioDescription scenario, Agent agent, Properties properties) {
+    public static Topology upgraded(ScenarioDescription scenario, Agent agent, Properties properties) {
         Topology before = scenario.topology();
         for (Agent each : Agent.values()) {
             String versions = properties.getProperty(startProperty(scenario, each), "");

@@ -5,7 +5,7 @@ import static io.nonet.scenarios.workload.Polling.await;
 import static java.util.stream.Collectors.toUnmodifiableMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.chaos.internal.workload.RepeatedWork;
+import io.nonet.cluster.internal.RepeatedWork;
 import io.nonet.client.ApiException;
 import io.nonet.client.ClientException;
 import io.nonet.client.consul.Consistency;

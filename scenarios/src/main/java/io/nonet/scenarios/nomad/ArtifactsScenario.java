@@ -1,10 +1,9 @@
 package io.nonet.scenarios.nomad;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.nomad.Allocation;
-import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.Capability;
 import io.nonet.docker.internal.SideContainer;
@@ -28,7 +27,7 @@ import org.junit.jupiter.api.Test;
         summary = "A task downloads an artifact and runs it only if the checksum matches.",
         requires = Capability.CONTAINERS_BESIDE,
         typicalSeconds = 15)
-record ArtifactsScenario(Cluster cluster, Story story) implements ClusterStory {
+record ArtifactsScenario(RunningCluster cluster, Story story) implements ClusterStory {
     private static final String GROUP = "script";
     private static final int PORT = 8080;
     /** The newest lines of the client's log, which say why a task has just failed. */
@@ -67,7 +66,7 @@ record ArtifactsScenario(Cluster cluster, Story story) implements ClusterStory {
     /** Why the download failed. From Nomad 1.5 on the event no longer says why, only the client's log does. */
     private String reason(Task task) {
         Allocation allocation = task.allocation();
-        String log = RunningCluster.of(cluster).machines().of(allocation.nodeName())
+        String log = cluster.machines().of(allocation.nodeName())
                 .log(Service.NOMAD, LINES)
                 .lines()
                 .filter(line -> line.contains(allocation.id()))
@@ -79,7 +78,7 @@ record ArtifactsScenario(Cluster cluster, Story story) implements ClusterStory {
         return step(
                 "start a web server that offers a script",
                 () -> Nginx.start(
-                        cluster,
+                        cluster, cluster.provisioner(), cluster.machines(),
                         "artifacts",
                         PORT,
                         "root /srv;",

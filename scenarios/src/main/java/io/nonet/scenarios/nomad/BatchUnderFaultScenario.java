@@ -1,13 +1,13 @@
 package io.nonet.scenarios.nomad;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.scenarios.internal.BatchWork;
+import io.nonet.cluster.internal.running.RunningCluster;
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.MachineFault;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobStub;
-import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Workarounds;
 import io.nonet.junit.NonetTest;
@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
         name = "batch-under-fault",
         summary = "Other clients redo the batch work of a client that dies.",
         typicalSeconds = 140)
-record BatchUnderFaultScenario(Cluster cluster, Story story) implements BatchWork {
+record BatchUnderFaultScenario(RunningCluster cluster, Story story) implements BatchWork {
     private static final List<String> ORDERS = List.of("bread", "milk", "salt");
     /** Long enough for all units to begin, and for the client to be powered off before one is done, also on a slow machine. */
     private static final Duration UNIT_TIME = Duration.ofSeconds(25);
@@ -105,7 +105,7 @@ record BatchUnderFaultScenario(Cluster cluster, Story story) implements BatchWor
 
     /** Waits for heartbeats. Must come first: work would be done while this waits. */
     private Replacement expectReplacement() {
-        Replacement replacement = Replacement.expected(cluster, story);
+        Replacement replacement = Replacement.expected(cluster, cluster.systems(), story);
         replacement.awaitHeartbeats(clients());
         return replacement;
     }
@@ -150,7 +150,7 @@ record BatchUnderFaultScenario(Cluster cluster, Story story) implements BatchWor
     /** Waits until the client is back. It may start its old tasks again until it learns that they are lost: nomad issue 17424. */
     private void awaitReturn(String client, Set<String> lost, Marks before) {
         awaitReady();
-        Machine machine = RunningCluster.of(cluster).machines().of(client);
+        Machine machine = cluster.machines().of(client);
         check(
                 "no task runs on " + client + " any more",
                 Safety.within(

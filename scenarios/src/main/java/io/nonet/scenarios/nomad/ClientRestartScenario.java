@@ -1,13 +1,12 @@
 package io.nonet.scenarios.nomad;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import static io.nonet.scenarios.assertions.NonetAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.ProcessFault;
 import io.nonet.chaos.ProcessFault.Action;
 import io.nonet.client.consul.ServiceInstance;
-import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.AgentTimers;
 import io.nonet.junit.NonetTest;
@@ -36,7 +35,7 @@ import org.junit.jupiter.api.Test;
         name = "client-restart",
         summary = "A service's only task outlasts a restart of its client's Nomad agent.",
         typicalSeconds = 15)
-record ClientRestartScenario(Cluster cluster, Story story) implements ClusterStory {
+record ClientRestartScenario(RunningCluster cluster, Story story) implements ClusterStory {
 
     /** Long enough for an agent that does not find its tasks to stop or replace them. */
     private static final Duration STABLE_TIME = Duration.ofSeconds(5);
@@ -44,7 +43,7 @@ record ClientRestartScenario(Cluster cluster, Story story) implements ClusterSto
     @Test
     @DisplayName("a task and its service outlast a restart of their Nomad agent")
     void aTaskAndItsServiceOutlastARestartOfTheirAgent() {
-        try (var workload = WorkloadSteps.begin(cluster, story)) {
+        try (var workload = WorkloadSteps.begin(cluster, cluster.machines(), story)) {
             RunningJob web = workload.runWithCount("web", 1);
             Set<String> allocations = web.runningIds();
             NodeSpec client = cluster.topology().node(web.running().get(0).nodeName());
@@ -74,7 +73,7 @@ record ClientRestartScenario(Cluster cluster, Story story) implements ClusterSto
 
     private void restartAgent(NodeSpec client, ServiceTraffic traffic) {
         // If a heartbeat is due just when the agent stops, Nomad's leader replaces its tasks after this time.
-        Duration grace = RunningCluster.of(cluster).systems().nomad().timers().heartbeatGrace();
+        Duration grace = cluster.systems().nomad().timers().heartbeatGrace();
         Bound bound = new Bound(grace.toMillis() / 1e3, "s", "heartbeat_grace " + AgentTimers.seconds(grace) + " s");
         ProcessFault fault = new ProcessFault(client.name(), Service.NOMAD, Action.RESTART);
         try (var restart = inject("restart the Nomad agent of " + client.name(), fault)) {
@@ -91,7 +90,7 @@ record ClientRestartScenario(Cluster cluster, Story story) implements ClusterSto
 
     /** The web server's main processes on this client, without workers, whether or not Nomad knows them. */
     private List<MachineProcess> processes(NodeSpec client) {
-        return MachineProcess.matching(RunningCluster.of(cluster).machines().of(client), "nginx: master");
+        return MachineProcess.matching(cluster.machines().of(client), "nginx: master");
     }
 
     /** Ids of all instances in Consul, healthy or not. */

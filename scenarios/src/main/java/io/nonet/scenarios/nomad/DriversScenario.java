@@ -2,7 +2,7 @@ package io.nonet.scenarios.nomad;
 
 import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.jobs.internal.running.SubmittedJob;
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,7 +11,6 @@ import io.nonet.chaos.internal.ProgramImage;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.Node;
-import io.nonet.cluster.Cluster;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import io.nonet.junit.internal.Scenario;
@@ -34,7 +33,7 @@ import org.junit.jupiter.api.Test;
  */
 @NonetTest
 @Scenario(name = "drivers", summary = "Task drivers handle logs, signals, limits and isolation.", typicalSeconds = 27)
-record DriversScenario(Cluster cluster, Story story) implements ClusterStory {
+record DriversScenario(RunningCluster cluster, Story story) implements ClusterStory {
     private static final String READY = "ready";
     /** A task's output before it ends, by driver. */
     private static final Map<String, List<String>> EXPECTED_OUTPUT = Map.of(
@@ -61,7 +60,7 @@ record DriversScenario(Cluster cluster, Story story) implements ClusterStory {
         step(
                 "load an image into the Docker engine of each client",
                 () -> ProgramImage.load(
-                        cluster,
+                        cluster, cluster.machines(),
                         IMAGE,
                         "/usr/bin/bash",
                         "/usr/bin/grep",
@@ -175,7 +174,7 @@ record DriversScenario(Cluster cluster, Story story) implements ClusterStory {
 
     private void onEachClient(String... command) {
         for (NodeSpec client : clients()) {
-            RunningCluster.of(cluster).machines().of(client)
+            cluster.machines().of(client)
                     .run(Duration.ofSeconds(30), String.join(" ", command) + " fails", List.of(command));
         }
     }

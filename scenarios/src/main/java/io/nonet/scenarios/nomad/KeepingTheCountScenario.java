@@ -1,11 +1,10 @@
 package io.nonet.scenarios.nomad;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.MachineFault;
 import io.nonet.client.nomad.Allocation;
-import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Service;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
@@ -34,7 +33,7 @@ import org.junit.jupiter.api.Test;
         name = "keeping-the-count",
         summary = "Nomad restores a job's count after it loses a task, client or agent.",
         typicalSeconds = 65)
-record KeepingTheCountScenario(Cluster cluster, Story story) implements ClusterStory {
+record KeepingTheCountScenario(RunningCluster cluster, Story story) implements ClusterStory {
     private static final int COUNT = 3;
     private static final String MAY_FAIL = "clients use a lost instance until Consul reports it as failed";
     /** Long enough for an agent that does not find its tasks to stop or replace them. */
@@ -56,7 +55,7 @@ record KeepingTheCountScenario(Cluster cluster, Story story) implements ClusterS
     @Test
     @DisplayName("a killed task restarts on the same client")
     void aTaskThatDiesStartsAgainWhereItWas() {
-        try (var workload = WorkloadSteps.begin(cluster, story)) {
+        try (var workload = WorkloadSteps.begin(cluster, cluster.machines(), story)) {
             RunningJob web = workload.run("web", COUNT);
             try (var traffic = workload.askFor("web")) {
                 killTaskAndAwaitRestart(web);
@@ -69,8 +68,8 @@ record KeepingTheCountScenario(Cluster cluster, Story story) implements ClusterS
     @Test
     @DisplayName("Nomad replaces the tasks of a client that loses power")
     void theTasksOfALostMachineAreReplacedAndItComesBackEmpty() {
-        Replacement replacement = Replacement.expected(cluster, story);
-        try (var workload = WorkloadSteps.begin(cluster, story)) {
+        Replacement replacement = Replacement.expected(cluster, cluster.systems(), story);
+        try (var workload = WorkloadSteps.begin(cluster, cluster.machines(), story)) {
             RunningJob web = workload.run("web", COUNT);
             premise(
                     "one allocation runs on " + victim().name(),
@@ -108,7 +107,7 @@ record KeepingTheCountScenario(Cluster cluster, Story story) implements ClusterS
     @Test
     @DisplayName("tasks survive when their Nomad agent is killed")
     void theTasksOfAKilledAgentLiveOnAndAreFoundAgain() {
-        try (var workload = WorkloadSteps.begin(cluster, story)) {
+        try (var workload = WorkloadSteps.begin(cluster, cluster.machines(), story)) {
             RunningJob web = workload.run("web", COUNT);
             Set<String> before = web.runningIds();
             List<String> processes = processes();
@@ -116,15 +115,15 @@ record KeepingTheCountScenario(Cluster cluster, Story story) implements ClusterS
                     "the task's processes run on the client",
                     () -> assertThat(processes).isNotEmpty());
             try (var traffic = workload.askFor("web")) {
-                String agent = RunningCluster.of(cluster).machines().of(victim()).services().processId(Service.NOMAD);
+                String agent = cluster.machines().of(victim()).services().processId(Service.NOMAD);
                 step(
                         "kill the Nomad agent of " + victim().name(),
-                        () -> RunningCluster.of(cluster).machines().of(victim()).services().kill(Service.NOMAD));
+                        () -> cluster.machines().of(victim()).services().kill(Service.NOMAD));
                 step(
                         "wait until another agent runs in its place",
                         await("another agent", SOON),
                         () -> assertThat(
-                                        RunningCluster.of(cluster).machines().of(victim()).services().processId(Service.NOMAD))
+                                        cluster.machines().of(victim()).services().processId(Service.NOMAD))
                                 .isNotEmpty()
                                 .isNotEqualTo(agent));
                 awaitReady();
@@ -160,7 +159,7 @@ record KeepingTheCountScenario(Cluster cluster, Story story) implements ClusterS
                 () -> assertThat(killed).isNotEmpty());
         step(
                 "kill the task's processes on " + victim().name(),
-                () -> RunningCluster.of(cluster).machines().of(victim()).exec(Duration.ofSeconds(5), List.of("pkill", "-KILL", "nginx")));
+                () -> cluster.machines().of(victim()).exec(Duration.ofSeconds(5), List.of("pkill", "-KILL", "nginx")));
         long start = now();
         premise("the killed processes are gone", () -> assertThat(processes()).doesNotContainAnyElementsOf(killed));
         step("wait until the job has its full count again", await("all tasks running again", RESTARTED.twice()), () -> {
@@ -202,7 +201,7 @@ record KeepingTheCountScenario(Cluster cluster, Story story) implements ClusterS
 
     /** Ids of the web server's processes on the victim, whether or not Nomad knows them. */
     private List<String> processes() {
-        return MachineProcess.matching(RunningCluster.of(cluster).machines().of(victim()), "^[^ ]*nginx").stream()
+        return MachineProcess.matching(cluster.machines().of(victim()), "^[^ ]*nginx").stream()
                 .map(MachineProcess::id)
                 .toList();
     }

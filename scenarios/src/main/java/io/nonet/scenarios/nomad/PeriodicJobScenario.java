@@ -1,5 +1,7 @@
 package io.nonet.scenarios.nomad;
 
+import io.nonet.scenarios.internal.BatchWork;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.jobs.internal.running.JobWaits;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,7 +10,6 @@ import io.nonet.chaos.ProcessFault.Action;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.JobStub;
 import io.nonet.client.nomad.NomadClient;
-import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Service;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.Test;
         name = "periodic-job",
         summary = "A new leader launches periodic jobs on schedule, none of them twice.",
         typicalSeconds = 30)
-record PeriodicJobScenario(Cluster cluster, Story story) implements BatchWork {
+record PeriodicJobScenario(RunningCluster cluster, Story story) implements BatchWork {
     /** Seconds between two launches: enough time to kill the leader, also on a busy machine. */
     private static final int INTERVAL = 10;
 

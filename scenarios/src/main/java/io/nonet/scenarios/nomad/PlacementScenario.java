@@ -1,13 +1,12 @@
 package io.nonet.scenarios.nomad;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobPlan;
-import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Service;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
@@ -29,7 +28,7 @@ import org.junit.jupiter.api.Test;
         name = "placement",
         summary = "Nomad runs tasks where the job file says, and as many as it says.",
         typicalSeconds = 30)
-record PlacementScenario(Cluster cluster, Story story) implements ClusterStory {
+record PlacementScenario(RunningCluster cluster, Story story) implements ClusterStory {
     /** A new client gets no work before its first heartbeat: {@code initialHeartbeatStagger} in {@code client/client.go} of Nomad 1.4.3. */
     private static final Duration FIRST_HEARTBEAT = Duration.ofSeconds(10);
 
@@ -39,7 +38,7 @@ record PlacementScenario(Cluster cluster, Story story) implements ClusterStory {
         NodeSpec late = clients().get(2);
         step("remove " + late.name() + " from the cluster", () -> {
             String id = registered(late).id();
-            RunningCluster.of(cluster).machines().of(late).services().stop(Service.NOMAD);
+            cluster.machines().of(late).services().stop(Service.NOMAD);
             cluster.nomad().nodes().purge(id);
         });
         RunningJob everywhere =
@@ -49,7 +48,7 @@ record PlacementScenario(Cluster cluster, Story story) implements ClusterStory {
                 () -> awaitNodes(everywhere, clients().subList(0, 2), SOON));
         step(
                 "let " + late.name() + " join",
-                () -> RunningCluster.of(cluster).machines().of(late).services().start(Service.NOMAD));
+                () -> cluster.machines().of(late).services().start(Service.NOMAD));
         check(
                 "the system job runs once on each client, also on the new one",
                 () -> awaitNodes(everywhere, clients(), SOON.plus(FIRST_HEARTBEAT)));
@@ -104,7 +103,7 @@ record PlacementScenario(Cluster cluster, Story story) implements ClusterStory {
     @Test
     @DisplayName("a spread service scales up and down and loses no request")
     void aSpreadServiceIsScaledUpAndDownAndNoRequestFails() {
-        try (var workload = WorkloadSteps.begin(cluster, story)) {
+        try (var workload = WorkloadSteps.begin(cluster, cluster.machines(), story)) {
             RunningJob web = workload.run("web", 3);
             awaitDeployment(web);
             checkSpread(web, 1);

@@ -1,5 +1,6 @@
 package io.nonet.scenarios.nomad;
 
+import io.nonet.cluster.internal.running.RunningCluster;
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
@@ -15,7 +16,6 @@ import io.nonet.client.nomad.NodeStub;
 import io.nonet.client.nomad.Nodes;
 import io.nonet.client.nomad.NomadOperator;
 import io.nonet.client.nomad.SchedulerConfiguration;
-import io.nonet.cluster.Cluster;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import io.nonet.junit.internal.Scenario;
@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Test;
         name = "preemption",
         summary = "A high-priority job evicts lower ones, which run again after it.",
         typicalSeconds = 30)
-record PreemptionScenario(Cluster cluster, Story story) implements ClusterStory {
+record PreemptionScenario(RunningCluster cluster, Story story) implements ClusterStory {
     /** The priority of {@code can-wait} plus ten. */
     private static final int LOWEST_THAT_EVICTS = 30;
     /** The number of {@code can-wait} allocations that fill a client's memory. */
@@ -91,7 +91,7 @@ record PreemptionScenario(Cluster cluster, Story story) implements ClusterStory 
         premise(
                 "services may not evict others, which is the default",
                 () -> assertThat(initially).isEqualTo(SchedulerConfiguration.DEFAULT));
-        try (var workload = WorkloadSteps.begin(cluster, story)) {
+        try (var workload = WorkloadSteps.begin(cluster, cluster.machines(), story)) {
             RunningJob work = fillClients();
             JobSpec web = withShareOfMemory("web").withCount(1);
             checkStaysBlocked(work, withPriority(web, LOWEST_THAT_EVICTS));

@@ -1,11 +1,11 @@
 package io.nonet.scenarios.nomad;
 
+import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.Deployment;
-import io.nonet.cluster.Cluster;
 import io.nonet.junit.Needs;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
         name = "rolling-update",
         summary = "A new version is rolled out or reverted, and no request fails.",
         typicalSeconds = 170)
-record RollingUpdateScenario(Cluster cluster, Story story) implements ClusterStory {
+record RollingUpdateScenario(RunningCluster cluster, Story story) implements ClusterStory {
     @Test
     @DisplayName("a new version replaces the old one allocation by allocation")
     void aNewVersionTakesOverOneByOne() {
@@ -101,6 +101,6 @@ record RollingUpdateScenario(Cluster cluster, Story story) implements ClusterSto
     }
 
     private void underTraffic(Consumer<ObjectNode> updateBlock, BiConsumer<RunningJob, Rollout> rollOut) {
-        Rollout.underTraffic(cluster, story, updateBlock, rollOut);
+        Rollout.underTraffic(cluster, cluster.machines(), story, updateBlock, rollOut);
     }
 }

@@ -1,5 +1,7 @@
 package io.nonet.scenarios.nomad;
 
+import io.nonet.scenarios.internal.LateServiceChecks;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.jobs.internal.running.JobWaits;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -50,13 +52,13 @@ record Rollout(Cluster cluster, Story story, RunningJob web, ServiceTraffic traf
      * @param rollOut submits new versions, and checks them
      */
     static void underTraffic(
-            Cluster cluster, Story story, Consumer<ObjectNode> setUp, BiConsumer<RunningJob, Rollout> rollOut) {
-        try (var workload = WorkloadSteps.begin(cluster, story)) {
+            Cluster cluster, Machines machines, Story story, Consumer<ObjectNode> setUp, BiConsumer<RunningJob, Rollout> rollOut) {
+        try (var workload = WorkloadSteps.begin(cluster, machines, story)) {
             RunningJob web =
                     workload.run("web", job -> job.with(json -> setUp.accept(json.withObject("/Update"))), COUNT);
             // Nomad reverts to the last version whose deployment was successful.
             awaitStatus(story, web, 0, "successful", UPDATE_TIMEOUT);
-            try (var instances = Instances.followAtAgents(cluster, "web", new LateChecks());
+            try (var instances = Instances.followAtAgents(cluster, "web", new LateServiceChecks());
                     var traffic = workload.askFor("web")) {
                 long start = workload.now();
                 rollOut.accept(web, new Rollout(cluster, story, web, traffic));

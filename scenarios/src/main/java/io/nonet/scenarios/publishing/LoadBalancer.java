@@ -1,6 +1,8 @@
 package io.nonet.scenarios.publishing;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.Machines;
+import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.Provisioner;
 import static io.nonet.scenarios.workload.Polling.SOON;
 import static io.nonet.scenarios.workload.Polling.await;
 
@@ -53,9 +55,9 @@ record LoadBalancer(Cluster cluster, LoadBalancerType type, SideContainer contai
      *
      * @throws ConditionTimeoutException if it does not answer within {@link io.nonet.scenarios.workload.Polling#SOON}
      */
-    static LoadBalancer start(Cluster cluster, LoadBalancerType type) {
+    static LoadBalancer start(Cluster cluster, Provisioner provisioner, ClusterDirectory directory, Machines machines, LoadBalancerType type) {
         LoadBalancer balancer = new LoadBalancer(
-                cluster, type, SideContainer.start(cluster, "edge", files(cluster, type), type.command(), PORT));
+                cluster, type, SideContainer.start(cluster, provisioner, machines, "edge", files(cluster, directory, machines, type), type.command(), PORT));
         try {
             await("first answer through " + type.label(), SOON)
                     .ignoreExceptionsInstanceOf(IOException.class)
@@ -96,17 +98,17 @@ record LoadBalancer(Cluster cluster, LoadBalancerType type, SideContainer contai
         }
     }
 
-    private static List<MachineFile> files(Cluster cluster, LoadBalancerType type) {
+    private static List<MachineFile> files(Cluster cluster, ClusterDirectory directory, Machines machines, LoadBalancerType type) {
         Map<String, String> values = new HashMap<>();
-        RunningCluster.of(cluster).machines().all().forEach(machine -> values.put(machine.node().name(), machine.address()));
-        values.put("gossip-key", gossipKey(RunningCluster.of(cluster).machines().all().get(0)));
+        machines.all().forEach(machine -> values.put(machine.node().name(), machine.address()));
+        values.put("gossip-key", gossipKey(machines.all().get(0)));
         List<MachineFile> files = new ArrayList<>();
         for (String file : type.files()) {
             files.add(ownerOnly(
                     file,
                     fillIn(Resources.text(LoadBalancer.class, "/publishing/" + type.label() + "/" + file), values)));
         }
-        Access access = RunningCluster.of(cluster).directory().read();
+        Access access = directory.read();
         files.add(ownerOnly("ca.pem", access.caCertificatePem()));
         files.add(ownerOnly("client.pem", access.operator().certificatePem()));
         files.add(ownerOnly("client-key.pem", access.operator().privateKeyPem()));

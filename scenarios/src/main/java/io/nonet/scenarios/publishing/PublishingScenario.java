@@ -1,14 +1,13 @@
 package io.nonet.scenarios.publishing;
 
 import io.nonet.jobs.internal.running.TrafficSender;
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.Member;
 import io.nonet.client.MemberStatus;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.DrainSpec;
-import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Capability;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
@@ -37,7 +36,7 @@ import org.junit.jupiter.api.Test;
         requires = Capability.CONTAINERS_BESIDE,
         typicalSeconds = 110,
         notWithAcl = "its load balancers have no tokens")
-record PublishingScenario(Cluster cluster, Story story) implements ClusterStory {
+record PublishingScenario(RunningCluster cluster, Story story) implements ClusterStory {
     private static final String SERVICE = "web";
     /** The count in the job file. */
     private static final int COUNT = 3;
@@ -64,11 +63,11 @@ record PublishingScenario(Cluster cluster, Story story) implements ClusterStory 
     }
 
     private void updateAndDrain(LoadBalancerType type) {
-        try (var workload = WorkloadSteps.begin(cluster, story)) {
+        try (var workload = WorkloadSteps.begin(cluster, cluster.machines(), story)) {
             RunningJob web = workload.run(SERVICE, COUNT);
             awaitDeployed("wait until the first deployment is successful", web, 0);
             try (var balancer = step(
-                    "start " + type.label() + " in front of the service", () -> LoadBalancer.start(cluster, type))) {
+                    "start " + type.label() + " in front of the service", () -> LoadBalancer.start(cluster, cluster.provisioner(), cluster.directory(), cluster.machines(), type))) {
                 underTraffic(workload, balancer, "update", traffic -> update(workload, web, traffic));
                 Drain drain = new Drain(cluster, story, clients().get(0), DrainSpec.within(Duration.ofMinutes(1)));
                 underTraffic(workload, balancer, "drain", traffic -> drain(workload, web, drain, traffic));
@@ -149,6 +148,6 @@ record PublishingScenario(Cluster cluster, Story story) implements ClusterStory 
         check(
                 "the cluster is ready",
                 await("readiness", SOON),
-                () -> assertThat(RunningCluster.of(cluster).readiness().check().problems()).isEmpty());
+                () -> assertThat(cluster.readiness().check().problems()).isEmpty());
     }
 }

@@ -1,9 +1,8 @@
 package io.nonet.scenarios.web;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.BrowserCertificate;
 import io.nonet.cluster.internal.WebInterfaces;
 import io.nonet.junit.NonetTest;
@@ -31,7 +30,7 @@ import org.junit.jupiter.api.Test;
         summary = "Both web UIs show the cluster, but only to browsers with a certificate.",
         typicalSeconds = 25,
         notWithAcl = "its browser does not sign in")
-record WebInterfacesScenario(Cluster cluster, Story story, RunFolder folder) implements ClusterStory {
+record WebInterfacesScenario(RunningCluster cluster, Story story, RunFolder folder) implements ClusterStory {
     /** Name and health of each node in Consul's list, or in the table that replaces it in newer versions. */
     private static final String CONSUL_NODES = """
             const list = [...document.querySelectorAll('.consul-node-list li .header')]
@@ -132,7 +131,7 @@ record WebInterfacesScenario(Cluster cluster, Story story, RunFolder folder) imp
     }
 
     private List<MachineFile> authority() {
-        return List.of(file("ca.pem", RunningCluster.of(cluster).directory().read().caCertificatePem()));
+        return List.of(file("ca.pem", cluster.directory().read().caCertificatePem()));
     }
 
     /**
@@ -141,7 +140,7 @@ record WebInterfacesScenario(Cluster cluster, Story story, RunFolder folder) imp
      */
     private List<MachineFile> certificate() {
         BrowserCertificate certificate = BrowserCertificate.of(
-                cluster.name(), RunningCluster.of(cluster).directory().read());
+                cluster.name(), cluster.directory().read());
         return List.of(
                 file("operator.p12.base64", Base64.getEncoder().encodeToString(certificate.file())),
                 file("password", certificate.password() + "\n"));
@@ -153,7 +152,7 @@ record WebInterfacesScenario(Cluster cluster, Story story, RunFolder folder) imp
 
     private WebInterfaces web() {
         return WebInterfaces.of(
-                RunningCluster.of(cluster).machines().of(cluster.topology().consulServers().get(0)),
-                RunningCluster.of(cluster).machines().of(cluster.topology().nomadServers().get(0)));
+                cluster.machines().of(cluster.topology().consulServers().get(0)),
+                cluster.machines().of(cluster.topology().nomadServers().get(0)));
     }
 }

@@ -1,18 +1,19 @@
 package io.nonet.docker.internal;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.launch.ClusterLauncher;
+import io.nonet.cluster.testing.SilentLaunch;
+import io.nonet.cluster.internal.launch.LaunchRequest;
+import io.nonet.cluster.internal.running.RunningCluster;
 import static io.nonet.scenarios.assertions.NonetAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.ClusterLauncher;
+import io.nonet.cluster.internal.launch.ExistingClusters;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.MachineException;
-import io.nonet.cluster.internal.Evidence;
-import io.nonet.cluster.internal.LaunchFailure;
+import io.nonet.cluster.internal.evidence.Evidence;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.StalledConnectionError;
@@ -73,7 +74,7 @@ class EngineTroubleIT {
             """);
 
     private static BreakableEngine engine;
-    private static Cluster cluster;
+    private static RunningCluster cluster;
 
     @BeforeAll
     static void launch(@TempDir Path folder) throws IOException {
@@ -83,17 +84,7 @@ class EngineTroubleIT {
                 .withName("engine-trouble-" + ProcessHandle.current().pid());
         DockerProvisioner provisioner = new DockerProvisioner(engine::connection, Map.of(), false);
         provisioner.prepare(topology, _ -> {});
-        cluster = new ClusterLauncher(
-                        provisioner, clock, false, folder, Duration.ofHours(1), ClusterLauncher.DEFAULT_LIMIT)
-                .launch(topology, "run", Timeline.start(clock), new LaunchFailure() {
-                    @Override
-                    public void failed(Cluster failed, RuntimeException cause) {}
-
-                    @Override
-                    public boolean keep() {
-                        return false;
-                    }
-                });
+        cluster = SilentLaunch.launch(new ExistingClusters(provisioner, clock, folder), topology, LaunchRequest.Purpose.ONE_COMMAND, ClusterLauncher.DEFAULT_LIMIT, Timeline.start(clock));
     }
 
     @AfterEach
@@ -125,7 +116,7 @@ class EngineTroubleIT {
 
     @Test
     void aStreamThatBreaksRepeatsNoCommandAndKeepsTheAddresses() throws IOException {
-        Machine machine = RunningCluster.of(cluster).machines().all().getFirst();
+        Machine machine = cluster.machines().all().getFirst();
         URI address = machine.consul();
         Supplier<ExecResult> running =
                 Parallel.begin(() -> machine.exec(LIMIT, List.of("sh", "-c", "echo ran >>/tmp/runs; sleep 30")));
@@ -153,7 +144,7 @@ class EngineTroubleIT {
         assertThatThrownBy(() -> cluster.consul().kv().put("key", "value"))
                 .isInstanceOf(EnvironmentUnusableException.class);
         assertThatThrownBy(() -> cluster.leaders().nomad()).isInstanceOf(EnvironmentUnusableException.class);
-        assertThat(Evidence.of(cluster, List.of()).summary())
+        assertThat(Evidence.of(cluster, cluster.directory(), cluster.machines(), cluster.systems(), List.of()).summary())
                 .isNotEmpty()
                 .allMatch(line -> line.contains("The engine"));
         Waiting.await("the end of the relay, which tells other builds that the cluster is abandoned")
@@ -174,9 +165,9 @@ class EngineTroubleIT {
         assertThatThrownBy(() -> cluster.consul().kv().put("key", "value"))
                 .isInstanceOf(EnvironmentUnusableException.class)
                 .hasMessageContaining("stalled");
-        assertThatThrownBy(() -> RunningCluster.of(cluster).machines().all().getFirst().isUp())
+        assertThatThrownBy(() -> cluster.machines().all().getFirst().isUp())
                 .isInstanceOf(EnvironmentUnusableException.class);
-        assertThatThrownBy(() -> RunningCluster.of(cluster).machines().all().getFirst().exec(LIMIT, List.of("true")))
+        assertThatThrownBy(() -> cluster.machines().all().getFirst().exec(LIMIT, List.of("true")))
                 .isInstanceOf(EnvironmentUnusableException.class);
         assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(LIMIT);
 

@@ -1,5 +1,6 @@
 package io.nonet.scenarios.witness;
 
+import io.nonet.cluster.internal.running.RunningCluster;
 import static io.nonet.scenarios.workload.Polling.SOON;
 import static io.nonet.scenarios.workload.Polling.await;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -106,7 +107,7 @@ enum Litter {
             false,
             any -> true,
             cluster -> Reconfiguration.on(
-                            cluster, ConfigurationFile.of(Agent.CONSUL, "left.hcl", "log_level = \"warn\""))
+                            RunningCluster.of(cluster), ConfigurationFile.of(Agent.CONSUL, "left.hcl", "log_level = \"warn\""))
                     .reload(List.of(last(cluster)))),
     KILLED_AGENT(false, any -> true, cluster -> Chaos.on(cluster).kill(last(cluster), Agent.CONSUL)),
     POWER_CUT(false, any -> true, cluster -> Chaos.on(cluster).powerOff(last(cluster))),

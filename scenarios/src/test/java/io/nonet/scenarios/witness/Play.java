@@ -1,6 +1,6 @@
 package io.nonet.scenarios.witness;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import static io.nonet.scenarios.assertions.NonetAssertions.assertThat;
 import static io.nonet.scenarios.workload.Polling.await;
 
@@ -11,7 +11,6 @@ import io.nonet.chaos.ProcessFault;
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.DrainSpec;
-import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.LateChecks;
 import io.nonet.cluster.internal.Machine;
@@ -47,7 +46,7 @@ import java.util.function.Supplier;
 final class Play {
     private static final Duration LIMIT = Duration.ofSeconds(20);
 
-    private final Cluster cluster;
+    private final RunningCluster cluster;
     private final Case played;
     private final String name = "w" + UUID.randomUUID().toString().substring(0, 8);
     private final String folder = HostVolume.SHARED + "/" + name;
@@ -72,7 +71,7 @@ final class Play {
     /** An agent that is down or frozen stamps the end of a task with the time at which it learns of it. */
     private boolean hadBlindAgent;
 
-    private Play(Cluster cluster, Case played) {
+    private Play(RunningCluster cluster, Case played) {
         this.cluster = cluster;
         this.played = played;
         this.count = played.count();
@@ -84,7 +83,7 @@ final class Play {
     }
 
     /** Leaves the cluster ready for the next case. */
-    static Witness of(Cluster cluster, Case played) {
+    static Witness of(RunningCluster cluster, Case played) {
         Optional<LateChecks> checks =
                 played.isWatched() ? Optional.of(LateChecks.open(cluster.name())) : Optional.empty();
         Play play = new Play(cluster, played);
@@ -106,7 +105,7 @@ final class Play {
             cluster.nomad().jobs().remove(name);
             cluster.endDrains();
         });
-        RunningCluster.of(cluster).readiness().check().recover(Polling.READY_AGAIN);
+        cluster.readiness().check().recover(Polling.READY_AGAIN);
         await("the end of its processes", Polling.READY_AGAIN)
                 .until(
                         () -> onClient("touch log; tail -n 1 log | cut -d ' ' -f 1")
@@ -299,7 +298,7 @@ final class Play {
             default -> {
                 leader();
                 NodeSpec old =
-                        killedLeader.orElse(RunningCluster.of(cluster).systems().nomad().servers().get(step.number() % 3));
+                        killedLeader.orElse(cluster.systems().nomad().servers().get(step.number() % 3));
                 ask(
                         Claim.AWAIT_LEADER,
                         0,
@@ -329,7 +328,7 @@ final class Play {
                                 .json()
                                 .asText(),
                         found -> !found.isEmpty());
-        NodeSpec leader = RunningCluster.of(cluster).machines().all().stream()
+        NodeSpec leader = cluster.machines().all().stream()
                 .filter(machine -> address.startsWith(machine.address() + ":"))
                 .findFirst()
                 .orElseThrow()
@@ -431,7 +430,7 @@ final class Play {
     private Machine client() {
         return cluster.topology().nomadClients().stream()
                 .filter(client -> !victim.equals(Optional.of(client)))
-                .map(node -> RunningCluster.of(cluster).machines().of(node))
+                .map(node -> cluster.machines().of(node))
                 .findFirst()
                 .orElseThrow();
     }

@@ -1,5 +1,6 @@
 package io.nonet.scenarios.witness;
 
+import io.nonet.cluster.internal.running.RunningCluster;
 import static io.nonet.scenarios.workload.Polling.READY_AGAIN;
 import static io.nonet.scenarios.workload.Polling.await;
 
@@ -35,7 +36,7 @@ final class Sequence implements AutoCloseable {
     /** @param isQuickToUndo whether the next test must get the same cluster */
     <T> T test(String name, boolean isQuickToUndo, Function<Cluster, T> body) {
         try (ClusterRun run = shared.begin("witness", name, 0, "")) {
-            Cluster cluster = run.borrow();
+            RunningCluster cluster = RunningCluster.of(run.borrow());
             long ready = cluster.timeline().nanos();
             boolean isNew = !asNew.containsKey(cluster.name());
             System.out.println(

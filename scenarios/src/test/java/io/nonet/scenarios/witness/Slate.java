@@ -1,6 +1,6 @@
 package io.nonet.scenarios.witness;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import static io.nonet.scenarios.workload.Polling.READY_AGAIN;
 import static io.nonet.scenarios.workload.Polling.await;
 
@@ -11,7 +11,6 @@ import io.nonet.client.HttpApi;
 import io.nonet.client.consul.ConsulClient;
 import io.nonet.client.consul.SessionSpec;
 import io.nonet.client.nomad.NomadClient;
-import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.topology.Agent;
 import java.time.Duration;
@@ -45,7 +44,7 @@ record Slate(Map<String, String> parts) {
         ls -d /left /tmp/left /tmp/of-a-task /srv/* /srv/data/* /var/lib/nonet-volumes/*/* /etc/consul.d/* /etc/nomad.d/* 2>/dev/null
         pgrep -a -f '^sleep (1|98765)$' | cut -d ' ' -f 2-""";
 
-    static Slate of(Cluster cluster) {
+    static Slate of(RunningCluster cluster) {
         Map<String, String> parts = new ConcurrentSkipListMap<>();
         list(cluster.consul().api(), "Consul", OF_CONSUL, parts);
         if (cluster.topology().hasNomad()) {
@@ -60,12 +59,12 @@ record Slate(Map<String, String> parts) {
             }
             parts.put(
                     node.name(),
-                    RunningCluster.of(cluster).machines().of(node)
+                    cluster.machines().of(node)
                             .exec(Duration.ofSeconds(30), List.of("sh", "-c", ON_A_MACHINE))
                             .stdout());
         });
         parts.put("faults", Chaos.on(cluster).active().toString());
-        parts.put("problems", RunningCluster.of(cluster).readiness().check().problems().toString());
+        parts.put("problems", cluster.readiness().check().problems().toString());
         parts.put("the lock is free", Boolean.toString(tryLock(cluster.consul())));
         return new Slate(parts);
     }

@@ -1,5 +1,6 @@
 package io.nonet.scenarios.witness;
 
+import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.scenarios.SmallTopology;
@@ -61,7 +62,7 @@ class WitnessIT {
 
     private void play(Sequence tests, long seed) {
         Function<Case, Witness> play =
-                one -> tests.test("seed " + seed + ", " + one, true, cluster -> Play.of(cluster, one));
+                one -> tests.test("seed " + seed + ", " + one, true, cluster -> Play.of(RunningCluster.of(cluster), one));
         Case drawn = Case.draw(seed);
         Witness witness = play.apply(drawn);
         witness.calls()

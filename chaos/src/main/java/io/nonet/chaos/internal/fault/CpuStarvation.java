@@ -1,5 +1,7 @@
 package io.nonet.chaos.internal.fault;
 
+import io.nonet.cluster.internal.running.AgentSystems;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.chaos.FaultException;
 import io.nonet.cluster.Cluster;
 import io.nonet.chaos.CpuStarvationFault;
@@ -59,8 +61,8 @@ static final Leftover LEFTOVER = new Leftover(FUNCTIONS + "feed $agent", "had ha
 
         private volatile String lastSeen = "not seen yet";
 
-        CpuStarvation(CpuStarvationFault fault, Cluster cluster, FaultJournal journal) {
-            super(fault, cluster, journal);
+        CpuStarvation(CpuStarvationFault fault, Cluster cluster, Machines machines, AgentSystems systems, FaultJournal journal) {
+            super(fault, cluster, machines, systems, journal);
         }
 
         @Override

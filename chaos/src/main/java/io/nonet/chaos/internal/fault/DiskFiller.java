@@ -1,5 +1,7 @@
 package io.nonet.chaos.internal.fault;
 
+import io.nonet.cluster.internal.running.AgentSystems;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.chaos.UnsupportedFaultException;
 import io.nonet.chaos.FaultException;
 import io.nonet.chaos.FullClientDisk;
@@ -20,8 +22,8 @@ final class DiskFiller extends NodeMechanism<FullClientDisk> {
 
 static final Leftover LEFTOVER = new Leftover("[ $agent = nomad ] && rm " + FILLER + " 2>/dev/null", "had a full disk");
 
-        DiskFiller(FullClientDisk fault, Cluster cluster, FaultJournal journal) {
-            super(fault, cluster, journal);
+        DiskFiller(FullClientDisk fault, Cluster cluster, Machines machines, AgentSystems systems, FaultJournal journal) {
+            super(fault, cluster, machines, systems, journal);
         }
 
         @Override

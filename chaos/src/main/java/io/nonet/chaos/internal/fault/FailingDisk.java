@@ -1,5 +1,7 @@
 package io.nonet.chaos.internal.fault;
 
+import io.nonet.cluster.internal.running.AgentSystems;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.chaos.FaultException;
 import io.nonet.chaos.DiskFault;
 import io.nonet.chaos.UnsupportedFaultException;
@@ -11,9 +13,8 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.ExecResult;
-import io.nonet.cluster.internal.AgentSystem;
+import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.client.ClientException;
-import io.nonet.cluster.internal.RunningCluster;
 /** Traces the agent with {@code /usr/local/lib/nonet/disk-fault} of the machine image, which makes its writes fail. */
 final class FailingDisk extends NodeMechanism<DiskFault> {
     private static final Duration WRITE = Duration.ofSeconds(1);
@@ -53,10 +54,10 @@ static final Leftover LEFTOVER = new Leftover(FUNCTIONS + "end /run/nonet-disk-$
                 "grep TracerPid /proc/$(cat /etc/service/" + fault.service().label() + "/supervise/pid)/status";
 
         private final AgentSystem system =
-                fault.service() == Service.CONSUL ? RunningCluster.of(cluster).systems().consul() : RunningCluster.of(cluster).systems().nomad();
+                fault.service() == Service.CONSUL ? systems.consul() : systems.nomad();
 
-        FailingDisk(DiskFault fault, Cluster cluster, FaultJournal journal) {
-            super(fault, cluster, journal);
+        FailingDisk(DiskFault fault, Cluster cluster, Machines machines, AgentSystems systems, FaultJournal journal) {
+            super(fault, cluster, machines, systems, journal);
         }
 
         @Override

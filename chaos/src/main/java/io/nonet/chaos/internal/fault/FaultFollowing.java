@@ -1,5 +1,6 @@
 package io.nonet.chaos.internal.fault;
 
+import io.nonet.cluster.internal.Machines;
 import io.nonet.chaos.ActiveFault;
 import io.nonet.chaos.UnsupportedFaultException;
 import io.nonet.chaos.TaskPartition;
@@ -12,9 +13,8 @@ import io.nonet.cluster.Cluster;
 import io.nonet.chaos.link.internal.TaskTraffic;
 import io.nonet.chaos.link.internal.TaskOrder;
 import io.nonet.chaos.link.internal.LinkControl;
-import io.nonet.cluster.internal.RunningCluster;
 /** Keeps the active faults in place while nodes are added, removed or replaced. */
-record FaultFollowing(Cluster cluster, InjectedFaults faults, LinkControl linkControl) {
+record FaultFollowing(Cluster cluster, Machines machines, InjectedFaults faults, LinkControl linkControl) {
 void during(List<NodeSpec> nodes, Runnable change) {
         for (ActiveFault active : faults.journal().read()) {
             if (active.fault() instanceof ServiceFault) {
@@ -27,7 +27,7 @@ void during(List<NodeSpec> nodes, Runnable change) {
             change.run();
         } catch (NotReadyException e) {
             // The machines may be new although an agent is late.
-            if (RunningCluster.of(cluster).machines().all().size() == cluster.topology().nodes().size()) {
+            if (machines.all().size() == cluster.topology().nodes().size()) {
                 follow(nodes, hadLinkFaults);
             }
             throw e;
@@ -40,12 +40,12 @@ void during(List<NodeSpec> nodes, Runnable change) {
         if (hadLinkFaults) {
             reapply();
             Parallel.forEach(
-                    new TaskTraffic(cluster).clients(),
+                    new TaskTraffic(cluster, machines).clients(),
                     client -> TaskTraffic.keepOnly(
                             client, faults.journal().read().stream().map(ActiveFault::id).toList()));
             for (ActiveFault active : faults.journal().read()) {
                 if (active.fault() instanceof TaskPartition partition) {
-                    TaskOrder order = TaskPartitioning.order(partition, cluster, faults.journal());
+                    TaskOrder order = TaskPartitioning.order(partition, cluster, machines, faults.journal());
                     order.install();
                     order.apply(active.id());
                 }

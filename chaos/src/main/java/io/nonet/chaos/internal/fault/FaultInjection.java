@@ -1,5 +1,8 @@
 package io.nonet.chaos.internal.fault;
 
+import io.nonet.cluster.internal.running.Readiness;
+import io.nonet.cluster.internal.running.AgentSystems;
+import io.nonet.cluster.internal.running.ClusterClients;
 import static io.nonet.observe.Observation.Fault.ENDED_EARLY;
 import io.nonet.cluster.Cluster;
 import io.nonet.chaos.VacuousFaultException;
@@ -8,7 +11,6 @@ import io.nonet.chaos.NodeFault;
 import io.nonet.chaos.Fault;
 import io.nonet.chaos.ActiveFault;
 import io.nonet.chaos.FaultException;
-import io.nonet.cluster.internal.RunningCluster;
 
 import io.nonet.chaos.link.internal.LinkException;
 import io.nonet.client.ClientException;
@@ -35,6 +37,9 @@ public final class FaultInjection implements Injection {
     private static final Logger LOG = LoggerFactory.getLogger(FaultInjection.class);
 
     private final Cluster cluster;
+private final ClusterClients clients;
+private final AgentSystems systems;
+private final Readiness readiness;
 final FaultJournal journal;
     private final ActiveFault active;
     final Mechanism mechanism;
@@ -43,8 +48,8 @@ final FaultJournal journal;
     private volatile boolean wasAwaited;
     private final AtomicBoolean isClosed = new AtomicBoolean();
 
-    FaultInjection(Cluster cluster, FaultJournal journal, ActiveFault active, Mechanism mechanism, long orderedAt) {
-        this.cluster = cluster; this.journal = journal;
+    FaultInjection(Cluster cluster, ClusterClients clients, AgentSystems systems, Readiness readiness, FaultJournal journal, ActiveFault active, Mechanism mechanism, long orderedAt) {
+        this.cluster = cluster; this.clients = clients; this.systems = systems; this.readiness = readiness; this.journal = journal;
         this.active = active;
         this.mechanism = mechanism;
         this.orderedAt = orderedAt;
@@ -174,10 +179,10 @@ public Duration awaitHealthy(Duration limit) {
         String name = "the cluster is ready again after " + FaultRecords.label(active);
         String checkId = "ready-after-" + id() + "-" + fault().kind();
         String expected =
-                "within " + RunningCluster.of(cluster).systems().withSlack(limit).toSeconds() + " s";
+                "within " + systems.withSlack(limit).toSeconds() + " s";
         long start = timeline.nanos();
         try {
-            RunningCluster.of(cluster).readiness().check()
+            readiness.check()
                     .heal(limit)
                     .ifPresent(took -> timeline.record(
                             Observation.Check.of(name, true, expected, "after " + took.toMillis() + " ms")
@@ -203,7 +208,7 @@ if (journal.read().isEmpty() && !Thread.currentThread().isInterrupted()) { await
             return;
         }
         // A server that was away needs some seconds to find its leader.
-        onlyNode().ifPresent(RunningCluster.of(cluster).clients()::askServersOtherThan);
+        onlyNode().ifPresent(clients::askServersOtherThan);
         if (!wasAwaited) {
             awaitHealed();
         }
@@ -230,7 +235,7 @@ if (journal.read().isEmpty() && !Thread.currentThread().isInterrupted()) { await
         if (fault() instanceof NodeFault && topology.acl() && topology.hasConsul()) {
             Waiting.await("Consul on " + node.name() + " accepts tokens")
                     .atMost(Duration.ofMinutes(1)
-                            .plus(RunningCluster.of(cluster).systems().consul().timers().slack()))
+                            .plus(systems.consul().timers().slack()))
                     .ignoreExceptionsInstanceOf(ClientException.class)
                     .untilAsserted(() -> cluster.consul(node).agent().self());
         }

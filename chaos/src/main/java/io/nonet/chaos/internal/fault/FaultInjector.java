@@ -21,7 +21,7 @@ import io.nonet.topology.Agent;
 import io.nonet.cluster.Endpoint;
 import io.nonet.chaos.link.Scope;
 import io.nonet.chaos.link.Effect;
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 
 import io.nonet.chaos.link.internal.LinkControl;
 import io.nonet.chaos.link.LinkFault;
@@ -48,19 +48,19 @@ import java.util.function.Consumer;
 
 /** Injects faults into one cluster, and heals them. It also has what commands need beyond the API. Thread-safe. */
 public final class FaultInjector implements Chaos {
-    private final Cluster cluster;
+    private final RunningCluster cluster;
     final FaultJournal journal;
     private final LinkControl linkControl;
 final InjectedFaults faults;
 
-public FaultInjector(Cluster cluster) { this(cluster, UnaryOperator.identity()); }
+public FaultInjector(RunningCluster cluster) { this(cluster, UnaryOperator.identity()); }
 
 /** @param standIn lets a test put fakes in the place of the real mechanisms */
-FaultInjector(Cluster cluster, UnaryOperator<Function<Fault, Mechanism>> standIn) {
+FaultInjector(RunningCluster cluster, UnaryOperator<Function<Fault, Mechanism>> standIn) {
 this.cluster = cluster;
-this.journal = new FaultJournal(RunningCluster.of(cluster).directory());
-this.linkControl = new LinkControl(cluster);
-this.faults = new InjectedFaults(cluster, journal, standIn.apply(new Mechanisms(cluster, journal, linkControl)::of));
+this.journal = new FaultJournal(cluster.directory());
+this.linkControl = new LinkControl(cluster, cluster.machines());
+this.faults = new InjectedFaults(cluster, cluster.clients(), cluster.systems(), cluster.readiness(), journal, standIn.apply(new Mechanisms(cluster, cluster.machines(), cluster.systems(), journal, linkControl)::of));
 }
 
 /** Lets {@link Chaos#on} find this class. */
@@ -127,7 +127,7 @@ public Injections injectAll(List<? extends Fault> faults) {
                 long orderedAt = cluster.timeline().nanos();
                 ActiveFault added = journal.add(fault, cluster.timeline().instant());
                 mechanism.id = added.id();
-                FaultInjection injection = new FaultInjection(cluster, journal, added, mechanism, orderedAt);
+                FaultInjection injection = new FaultInjection(cluster, cluster.clients(), cluster.systems(), cluster.readiness(), journal, added, mechanism, orderedAt);
                 recorded.add(injection);
                 if (fault instanceof NodeFault) {
                     onNodes.add(injection);
@@ -195,7 +195,7 @@ public List<ActiveFault> active() {
                 .toList();
         return Parallel.map(onNodes, active -> {
             if (!(active.fault() instanceof NodeFault)) {
-                return new TaskTraffic(cluster)
+                return new TaskTraffic(cluster, cluster.machines())
                         .losses(active.id()).entrySet().stream()
                                 .map(loss -> new Drift(
                                         active, loss.getKey(), true, Optional.empty(), Optional.of(loss.getValue())))
@@ -214,12 +214,12 @@ public List<ActiveFault> active() {
 
     @Override
 public Healed healAll() {
-        return new HealAll(cluster, faults, linkControl, false).run();
+        return new HealAll(cluster, cluster.machines(), cluster.readiness(), faults, linkControl, false).run();
     }
 
     /** Starts a cluster that was stopped: like {@link #healAll}, but it starts all machines even if repair is disabled. */
     public Healed startAndHealAll() {
-        return new HealAll(cluster, faults, linkControl, true).run();
+        return new HealAll(cluster, cluster.machines(), cluster.readiness(), faults, linkControl, true).run();
     }
 
 
@@ -281,7 +281,7 @@ public Injection slowDown(Endpoint agent, Duration delay) {
 
     private Injection injectAndVerify(NodeSpec node, Fault fault) {
         // Also after the healing: a server that was away needs some seconds to find its leader.
-        RunningCluster.of(cluster).clients().askServersOtherThan(node);
+        cluster.clients().askServersOtherThan(node);
         Injection injection = inject(fault);
         try {
             injection.awaitEffect();
@@ -300,7 +300,7 @@ public Injection slowDown(Endpoint agent, Duration delay) {
 public Optional<Injection> injection(String id) { return active().stream().filter(fault -> fault.id().equals(id)).findFirst().map(faults::injection); }
 
 /** Makes all links match the active faults again; see {@link #adrift}. */
-public void reapply() { new FaultFollowing(cluster, faults, linkControl).reapply(); }
+public void reapply() { new FaultFollowing(cluster, cluster.machines(), faults, linkControl).reapply(); }
 
     /**
      * Runs calls of {@link io.nonet.cluster.NodeChanges}, and lets the active faults follow. A fault of a node's machine or agent ends with
@@ -309,5 +309,5 @@ public void reapply() { new FaultFollowing(cluster, faults, linkControl).reapply
      * @param nodes those that are removed, replaced or wiped
      * @throws UnsupportedFaultException if a fault of a service is active; nothing was changed
      */
-    public void following(List<NodeSpec> nodes, Runnable change) { new FaultFollowing(cluster, faults, linkControl).during(nodes, change); }
+    public void following(List<NodeSpec> nodes, Runnable change) { new FaultFollowing(cluster, cluster.machines(), faults, linkControl).during(nodes, change); }
 }

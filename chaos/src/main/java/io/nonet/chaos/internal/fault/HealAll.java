@@ -1,5 +1,7 @@
 package io.nonet.chaos.internal.fault;
 
+import io.nonet.cluster.internal.running.Readiness;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.chaos.Healed;
 import io.nonet.chaos.ActiveFault;
 import io.nonet.chaos.FaultException;
@@ -22,7 +24,6 @@ import io.nonet.client.vault.VaultClient;
 import io.nonet.chaos.link.internal.TaskTraffic;
 import io.nonet.chaos.link.internal.LinkException;
 import io.nonet.chaos.link.internal.LinkControl;
-import io.nonet.cluster.internal.RunningCluster;
     /** Heals everything once: the faults in the journal, and whatever else keeps machines from working. */
     final class HealAll {
         private static final String RESTORE = "restore what no recorded fault has broken";
@@ -36,6 +37,8 @@ import io.nonet.cluster.internal.RunningCluster;
         private final List<String> failures = Collections.synchronizedList(new ArrayList<>());
 
         private final Cluster cluster;
+private final Machines machines;
+private final Readiness readiness;
 private final InjectedFaults faults;
 private final LinkControl linkControl;
 private final boolean repairs;
@@ -44,7 +47,7 @@ private final boolean repairs;
         /** The leftovers that the caller has asked to fix. They do not count as repairs by Nonet. */
         private final List<String> ordered = new ArrayList<>();
 
-        HealAll(Cluster cluster, InjectedFaults faults, LinkControl linkControl, boolean startsAll) { this.cluster = cluster; this.faults = faults; this.linkControl = linkControl; this.repairs = !Repair.isDisabled(cluster.timeline());
+        HealAll(Cluster cluster, Machines machines, Readiness readiness, InjectedFaults faults, LinkControl linkControl, boolean startsAll) { this.cluster = cluster; this.machines = machines; this.readiness = readiness; this.faults = faults; this.linkControl = linkControl; this.repairs = !Repair.isDisabled(cluster.timeline());
             this.startsAll = startsAll;
         }
 
@@ -60,7 +63,7 @@ private final boolean repairs;
                 Repair.perform(cluster.timeline(), RESTORE + ": " + String.join(", ", repaired), verify);
             }
             if (!repairs) {
-                List<String> halted = RunningCluster.of(cluster).readiness().check().halted();
+                List<String> halted = readiness.check().halted();
                 Repair.leaveOut(
                         cluster.timeline(), RESTORE + (halted.isEmpty() ? "" : ": " + String.join(", ", halted)));
             }
@@ -75,7 +78,7 @@ private final boolean repairs;
             // A removal may have been killed before the faults of its node were taken out.
             List<ActiveFault> known = faults.update(List.of());
             // Machines first: services cannot be repaired while their machine is off.
-            List<Machine> off = RunningCluster.of(cluster).machines().allOff();
+            List<Machine> off = machines.allOff();
             Parallel.map(off, machine -> attempt(() -> start(machine, known)));
             if (startsAll) {
                 ordered.addAll(leftovers);
@@ -96,7 +99,7 @@ private final boolean repairs;
             if (!repairs) {
                 return healed;
             }
-            List<Machine> on = new ArrayList<>(RunningCluster.of(cluster).machines().all());
+            List<Machine> on = new ArrayList<>(machines.all());
             on.removeAll(off);
             Parallel.map(on, machine -> attempt(() -> repairServices(machine)));
             List<String> faulty = new ArrayList<>();

@@ -1,5 +1,8 @@
 package io.nonet.chaos.internal.fault;
 
+import io.nonet.cluster.internal.running.Readiness;
+import io.nonet.cluster.internal.running.AgentSystems;
+import io.nonet.cluster.internal.running.ClusterClients;
 import io.nonet.chaos.TaskPartition;
 import io.nonet.chaos.ActiveFault;
 import io.nonet.chaos.NodeFault;
@@ -21,12 +24,12 @@ import io.nonet.chaos.link.LinkFault;
  *
  * @param mechanisms makes a new mechanism for a fault
  */
-record InjectedFaults(Cluster cluster, FaultJournal journal, Function<Fault, Mechanism> mechanisms) {
+record InjectedFaults(Cluster cluster, ClusterClients clients, AgentSystems systems, Readiness readiness, FaultJournal journal, Function<Fault, Mechanism> mechanisms) {
 Mechanism mechanism(Fault fault) { return mechanisms.apply(fault); }
 
 Mechanism mechanism(ActiveFault active) { Mechanism mechanism = mechanism(active.fault()); mechanism.id = active.id(); return mechanism; }
 
-FaultInjection injection(ActiveFault active) { return new FaultInjection(cluster, journal, active, mechanism(active), cluster.timeline().nanos()); }
+FaultInjection injection(ActiveFault active) { return new FaultInjection(cluster, clients, systems, readiness, journal, active, mechanism(active), cluster.timeline().nanos()); }
 
 /** Takes out of the journal what has ended with these nodes' machines, or with nodes that are gone. Returns the rest. */
     List<ActiveFault> update(List<String> changed) {

@@ -1,5 +1,7 @@
 package io.nonet.chaos.internal.fault;
 
+import io.nonet.cluster.internal.running.AgentSystems;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.chaos.ClockFault;
 import io.nonet.chaos.TaskPartition;
 import io.nonet.chaos.CpuStarvationFault;
@@ -17,23 +19,23 @@ import io.nonet.chaos.FullClientDisk;
 import io.nonet.chaos.NetworkFault;
 import io.nonet.chaos.MachineFault;
 /** Knows which {@link Mechanism} injects, proves and heals each type of fault. */
-record Mechanisms(Cluster cluster, FaultJournal journal, LinkControl linkControl) {
+record Mechanisms(Cluster cluster, Machines machines, AgentSystems systems, FaultJournal journal, LinkControl linkControl) {
     private static final List<Leftover> LEFTOVERS = List.of(FailingDisk.LEFTOVER, NoDescriptors.LEFTOVER, CpuStarvation.LEFTOVER, DiskFiller.LEFTOVER);
 
     /** @throws io.nonet.topology.TopologyException if the cluster has no node of the fault's name; the message lists the nodes */
     Mechanism of(Fault any) {
         return switch (any) {
 case ClockFault _ -> throw ClockFault.unsupported();
-case CpuStarvationFault fault -> new CpuStarvation(fault, cluster, journal);
-case DiskFault fault -> new FailingDisk(fault, cluster, journal);
-case FullClientDisk fault -> new DiskFiller(fault, cluster, journal);
-case MachineFault fault -> new PowerCut(fault, cluster, journal, linkControl);
-case NetworkFault fault -> new NetworkMechanism(fault, cluster, journal, linkControl);
-case OpenFilesFault fault -> new NoDescriptors(fault, cluster, journal);
-case ProcessFault fault -> new ProcessSignal(fault, cluster, journal);
-case SealFault fault -> new VaultSeal(fault, cluster, journal);
-case ServiceFault fault -> new ServiceCalls(fault, cluster, journal);
-case TaskPartition fault -> new TaskPartitioning(fault, cluster, journal, linkControl);
+case CpuStarvationFault fault -> new CpuStarvation(fault, cluster, machines, systems, journal);
+case DiskFault fault -> new FailingDisk(fault, cluster, machines, systems, journal);
+case FullClientDisk fault -> new DiskFiller(fault, cluster, machines, systems, journal);
+case MachineFault fault -> new PowerCut(fault, cluster, machines, systems, journal, linkControl);
+case NetworkFault fault -> new NetworkMechanism(fault, cluster, machines, systems, journal, linkControl);
+case OpenFilesFault fault -> new NoDescriptors(fault, cluster, machines, systems, journal);
+case ProcessFault fault -> new ProcessSignal(fault, cluster, machines, systems, journal);
+case SealFault fault -> new VaultSeal(fault, cluster, machines, systems, journal);
+case ServiceFault fault -> new ServiceCalls(fault, cluster, machines, systems, journal);
+case TaskPartition fault -> new TaskPartitioning(fault, cluster, machines, systems, journal, linkControl);
         };
     }
 

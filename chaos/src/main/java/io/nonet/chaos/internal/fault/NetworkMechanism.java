@@ -1,5 +1,7 @@
 package io.nonet.chaos.internal.fault;
 
+import io.nonet.cluster.internal.Machines;
+import io.nonet.cluster.internal.running.AgentSystems;
 import io.nonet.chaos.Fault.Footprint;
 import io.nonet.chaos.UnsupportedFaultException;
 import io.nonet.cluster.Cluster;
@@ -17,16 +19,17 @@ import io.nonet.cluster.MachineException;
 import io.nonet.chaos.link.internal.LinkException;
 import io.nonet.chaos.link.internal.LinkProof;
 import io.nonet.chaos.link.LinkFault;
-import io.nonet.cluster.internal.RunningCluster;
 /** Changes the nodes' Toxiproxies and packet filters through {@code LinkControl}, and probes links with {@link LinkProof}. */
 final class NetworkMechanism extends Mechanism {private final NetworkFault fault;
 private final FaultJournal journal;
 private final Cluster cluster;
+private final Machines machines;
+private final AgentSystems systems;
 private final LinkControl linkControl;
 
         private volatile HostSpeed answersBefore = HostSpeed.USUAL;
 
-        NetworkMechanism(NetworkFault fault, Cluster cluster, FaultJournal journal, LinkControl linkControl) {this.fault = fault;this.journal = journal;this.cluster = cluster;this.linkControl = linkControl;
+        NetworkMechanism(NetworkFault fault, Cluster cluster, Machines machines, AgentSystems systems, FaultJournal journal, LinkControl linkControl) {this.fault = fault;this.journal = journal;this.cluster = cluster; this.machines = machines; this.systems = systems;this.linkControl = linkControl;
         }
 
         @Override
@@ -76,10 +79,10 @@ private final LinkControl linkControl;
                         .collect(Collectors.toCollection(HashSet::new));
                 cluster.topology().nomadClients().stream()
                         .filter(client -> journal.blockerOfNomad(client).isPresent())
-                        .filter(client -> !RunningCluster.of(cluster).systems().nomad().answers(client))
+                        .filter(client -> !systems.nomad().answers(client))
                         .forEach(client -> broken.add(Footprint.agent(client.name(), Service.NOMAD)));
                 return step.apply(
-                        new LinkProof(cluster, fault.links(), otherFaults().values(), broken));
+                        new LinkProof(cluster, machines, fault.links(), otherFaults().values(), broken));
             } catch (LinkException | MachineException e) {
                 throw new FaultException(String.valueOf(e.getMessage()), e);
             }

@@ -1,5 +1,7 @@
 package io.nonet.chaos.internal.fault;
 
+import io.nonet.cluster.internal.running.AgentSystems;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.chaos.FaultException;
 import io.nonet.chaos.OpenFilesFault;
 import io.nonet.cluster.Cluster;
@@ -19,8 +21,8 @@ final class NoDescriptors extends NodeMechanism<OpenFilesFault> {
 
 static final Leftover LEFTOVER = new Leftover(FUNCTIONS + "restore $agent", "had no file descriptors left");
 
-        NoDescriptors(OpenFilesFault fault, Cluster cluster, FaultJournal journal) {
-            super(fault, cluster, journal);
+        NoDescriptors(OpenFilesFault fault, Cluster cluster, Machines machines, AgentSystems systems, FaultJournal journal) {
+            super(fault, cluster, machines, systems, journal);
         }
 
         @Override

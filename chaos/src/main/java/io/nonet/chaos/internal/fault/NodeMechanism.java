@@ -1,12 +1,13 @@
 package io.nonet.chaos.internal.fault;
 
+import io.nonet.cluster.internal.running.AgentSystems;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.chaos.UnsupportedFaultException;
 import io.nonet.chaos.NodeFault;
 import io.nonet.chaos.AgentFault;
 import io.nonet.chaos.DiskFault;
 import io.nonet.chaos.CpuStarvationFault;
 import io.nonet.chaos.FaultException;
-import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.chaos.Fault.Footprint;
 import io.nonet.client.vault.VaultClient;
 import io.nonet.cluster.Cluster;
@@ -53,21 +54,22 @@ abstract class NodeMechanism<F extends NodeFault> extends Mechanism {
     final F fault;
     private final Duration limit;
     final Cluster cluster;
+final AgentSystems systems;
     final Machine machine;
     /** The affected agent or machine, such as {@code consul-0/consul}; messages begin with it. */
     final String target;
 
-    NodeMechanism(F fault, Cluster cluster, FaultJournal journal) {
-        this(fault, cluster, journal, AGENT_LIMIT);
+    NodeMechanism(F fault, Cluster cluster, Machines machines, AgentSystems systems, FaultJournal journal) {
+        this(fault, cluster, machines, systems, journal, AGENT_LIMIT);
     }
 
     /** @param limit how long the fault may take to show its effect, and how long its end may take, on a host of usual speed */
-    NodeMechanism(F fault, Cluster cluster, FaultJournal journal, Duration limit) {
+    NodeMechanism(F fault, Cluster cluster, Machines machines, AgentSystems systems, FaultJournal journal, Duration limit) {
         this.journal = journal;
         this.fault = fault;
         this.limit = limit;
-        this.cluster = cluster;
-        this.machine = RunningCluster.of(cluster).machines().of(fault.node());
+        this.cluster = cluster; this.systems = systems;
+        this.machine = machines.of(fault.node());
         this.target = fault.targets().get(0);
     }
 
@@ -197,8 +199,8 @@ abstract class NodeMechanism<F extends NodeFault> extends Mechanism {
     /** Whether a service answers, possibly on a connection that is already open. Always false for the service link, which has no API. */
     final boolean answers(Service service) {
         return switch (service) {
-            case CONSUL -> RunningCluster.of(cluster).systems().consul().answers(machine.node());
-            case NOMAD -> RunningCluster.of(cluster).systems().nomad().answers(machine.node());
+            case CONSUL -> systems.consul().answers(machine.node());
+            case NOMAD -> systems.nomad().answers(machine.node());
             case DOCKERD -> {
                 long seconds = machine.hostSpeed().stretch(ENGINE_ANSWER).toSeconds();
                 yield sh("timeout " + seconds + " docker version").succeeded();

@@ -1,5 +1,7 @@
 package io.nonet.chaos.internal.fault;
 
+import io.nonet.cluster.internal.running.AgentSystems;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.chaos.ActiveFault;
 import io.nonet.cluster.Cluster;
 import io.nonet.chaos.FaultException;
@@ -23,8 +25,8 @@ final class PowerCut extends NodeMechanism<MachineFault> {
 private final LinkControl linkControl;
 
 
-        PowerCut(MachineFault fault, Cluster cluster, FaultJournal journal, LinkControl linkControl) {
-            super(fault, cluster, journal, LIMIT);this.linkControl = linkControl;
+        PowerCut(MachineFault fault, Cluster cluster, Machines machines, AgentSystems systems, FaultJournal journal, LinkControl linkControl) {
+            super(fault, cluster, machines, systems, journal, LIMIT);this.linkControl = linkControl;
         }
 
         @Override

@@ -1,5 +1,7 @@
 package io.nonet.chaos.internal.fault;
 
+import io.nonet.cluster.internal.running.AgentSystems;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.chaos.UnsupportedFaultException;
 import io.nonet.chaos.FaultException;
 import io.nonet.chaos.ProcessFault;
@@ -14,8 +16,8 @@ final class ProcessSignal extends NodeMechanism<ProcessFault> {
         private final ServiceControl services = machine.services();
         private String processBefore = "";
 
-        ProcessSignal(ProcessFault fault, Cluster cluster, FaultJournal journal) {
-            super(fault, cluster, journal);
+        ProcessSignal(ProcessFault fault, Cluster cluster, Machines machines, AgentSystems systems, FaultJournal journal) {
+            super(fault, cluster, machines, systems, journal);
         }
 
         @Override

@@ -1,5 +1,7 @@
 package io.nonet.chaos.internal.fault;
 
+import io.nonet.cluster.internal.running.AgentSystems;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.chaos.ActiveFault;
 import io.nonet.chaos.FaultException;
 import io.nonet.cluster.Cluster;
@@ -12,8 +14,8 @@ final class ServiceCalls extends TaskMechanism {private final ServiceFault fault
 private final FaultJournal journal;
 
 
-        ServiceCalls(ServiceFault fault, Cluster cluster, FaultJournal journal) {
-            super(cluster, () -> TaskOrder.ofCalls(cluster, fault.ways(), fault.effect(), fault.sparesChecks()));this.fault = fault;this.journal = journal;
+        ServiceCalls(ServiceFault fault, Cluster cluster, Machines machines, AgentSystems systems, FaultJournal journal) {
+            super(cluster, machines, () -> TaskOrder.ofCalls(cluster, machines, systems, fault.ways(), fault.effect(), fault.sparesChecks()));this.fault = fault;this.journal = journal;
         }
 
         @Override

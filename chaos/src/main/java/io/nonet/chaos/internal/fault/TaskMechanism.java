@@ -1,8 +1,8 @@
 package io.nonet.chaos.internal.fault;
 
+import io.nonet.cluster.internal.Machines;
 import io.nonet.chaos.UnsupportedFaultException;
 import io.nonet.chaos.FaultException;
-import io.nonet.cluster.internal.RunningCluster;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.chaos.link.internal.TaskOrder;
@@ -36,8 +36,8 @@ class TaskMechanism extends Mechanism {
     private @Nullable TaskOrder order;
     private Optional<String> whyLost = Optional.empty();
 
-    TaskMechanism(Cluster cluster, Supplier<TaskOrder> source) {
-        this.traffic = new TaskTraffic(cluster);
+    TaskMechanism(Cluster cluster, Machines machines, Supplier<TaskOrder> source) {
+        this.traffic = new TaskTraffic(cluster, machines);
         this.source = source;
     }
 
@@ -124,7 +124,7 @@ class TaskMechanism extends Mechanism {
         try {
             return Waiting.await(what)
                     .pollInSameThread()
-                    .atMost(RunningCluster.of(traffic.cluster()).machines().all().get(0).hostSpeed().stretch(LIMIT))
+                    .atMost(traffic.clusterMachines().all().get(0).hostSpeed().stretch(LIMIT))
                     .until(() -> known.probe(expectsEffect), all -> {
                         last.set(all);
                         return holds.test(all);

@@ -1,5 +1,7 @@
 package io.nonet.chaos.internal.fault;
 
+import io.nonet.cluster.internal.running.AgentSystems;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.chaos.TaskPartition;
 import io.nonet.chaos.ActiveFault;
 import io.nonet.cluster.Cluster;
@@ -17,9 +19,9 @@ final class TaskPartitioning extends TaskMechanism {private final TaskPartition 
 
         private final Mechanism ofAgents;
 
-        TaskPartitioning(TaskPartition fault, Cluster cluster, FaultJournal journal, LinkControl linkControl) {
-            super(cluster, () -> order(fault, cluster, journal));
-            this.ofAgents = new NetworkMechanism(new NetworkFault(fault.links()), cluster, journal, linkControl);this.fault = fault;
+        TaskPartitioning(TaskPartition fault, Cluster cluster, Machines machines, AgentSystems systems, FaultJournal journal, LinkControl linkControl) {
+            super(cluster, machines, () -> order(fault, cluster, machines, journal));
+            this.ofAgents = new NetworkMechanism(new NetworkFault(fault.links()), cluster, machines, systems, journal, linkControl);this.fault = fault;
         }
 
         private Mechanism agents() {
@@ -69,14 +71,14 @@ final class TaskPartitioning extends TaskMechanism {private final TaskPartition 
     
 
     /** The order for the tasks. Its proof leaves out what other such faults cut. */
-    static TaskOrder order(TaskPartition fault, Cluster cluster, FaultJournal journal) {
+    static TaskOrder order(TaskPartition fault, Cluster cluster, Machines machines, FaultJournal journal) {
         Set<Way> cutByOthers = new HashSet<>();
         for (ActiveFault active : journal.read()) {
             if (active.fault() instanceof TaskPartition other && !other.equals(fault)) {
                 other.links().partition().ways().forEach(way -> cutByOthers.addAll(List.of(way, way.reversed())));
             }
         }
-        return TaskOrder.ofNodes(cluster, fault.links().partition(), cutByOthers);
+        return TaskOrder.ofNodes(cluster, machines, fault.links().partition(), cutByOthers);
     }
 
 }

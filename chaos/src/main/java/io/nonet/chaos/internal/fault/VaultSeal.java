@@ -1,5 +1,7 @@
 package io.nonet.chaos.internal.fault;
 
+import io.nonet.cluster.internal.running.AgentSystems;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.chaos.SealFault;
 import io.nonet.chaos.FaultException;
 import io.nonet.cluster.Cluster;
@@ -7,8 +9,8 @@ import io.nonet.cluster.Service;
 import io.nonet.client.vault.VaultClient;
 /** The mechanism of {@link SealFault}, which seals Vault. */
 final class VaultSeal extends NodeMechanism<SealFault> {
-        VaultSeal(SealFault fault, Cluster cluster, FaultJournal journal) {
-            super(fault, cluster, journal);
+        VaultSeal(SealFault fault, Cluster cluster, Machines machines, AgentSystems systems, FaultJournal journal) {
+            super(fault, cluster, machines, systems, journal);
         }
 
         @Override

@@ -1,6 +1,7 @@
 package io.nonet.chaos.internal.schedule;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.chaos.Chaos;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.chaos.FaultException;
 import io.nonet.chaos.internal.fault.FaultInjector;
 import io.nonet.chaos.Injection;
@@ -40,24 +41,24 @@ import org.awaitility.core.TerminalFailureException;
  */
 public final class Nemesis {
     private final Cluster cluster;
-    private final FaultInjector injector;
+    private final Chaos injector;
     private final Function<Duration, List<String>> awaitReady;
     private final CountDownLatch stopped = new CountDownLatch(1);
     /** The last injected fault is first. */
     private final Deque<Injection> active = new ArrayDeque<>();
 
     /** @param awaitReady waits up to this long until the cluster is ready; returns why it is not */
-    Nemesis(Cluster cluster, FaultInjector injector, Function<Duration, List<String>> awaitReady) {
+    Nemesis(Cluster cluster, Chaos injector, Function<Duration, List<String>> awaitReady) {
         this.cluster = cluster;
         this.injector = injector;
         this.awaitReady = awaitReady;
     }
 
     /** A nemesis for this cluster, which may have been launched by another process. */
-    public static Nemesis on(Cluster cluster) {
+    public static Nemesis on(RunningCluster cluster) {
         return new Nemesis(cluster, new FaultInjector(cluster), limit -> {
             try {
-                RunningCluster.of(cluster).readiness().check().heal(limit);
+                cluster.readiness().check().heal(limit);
                 return List.of();
             } catch (NotReadyException e) {
                 return e.problems();

@@ -1,10 +1,10 @@
 package io.nonet.chaos.link.internal;
 
+import io.nonet.cluster.internal.Machines;
 import io.nonet.chaos.link.Effect;
 import io.nonet.chaos.link.Way;
 import io.nonet.chaos.link.Partition;
 import io.nonet.chaos.link.LinkFault;
-import io.nonet.cluster.internal.RunningCluster;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.chaos.link.Effect.Latency;
@@ -47,12 +47,13 @@ public final class LinkControl {
     private static final Duration TOXIPROXY_START = Duration.ofSeconds(15);
 
     private final Cluster cluster;
+private final Machines machines;
 
     /** Set once netem was found: a kernel does not lose it, so there is no need to check again. */
     private volatile boolean hasNetem;
 
-    public LinkControl(Cluster cluster) {
-        this.cluster = requireNonNull(cluster, "cluster");
+    public LinkControl(Cluster cluster, Machines machines) {
+        this.cluster = requireNonNull(cluster, "cluster"); this.machines = machines;
     }
 
     /**
@@ -75,7 +76,7 @@ public final class LinkControl {
         if (hasNetem) {
             return Optional.empty();
         }
-        Optional<String> missing = RunningCluster.of(cluster).machines().all().stream()
+        Optional<String> missing = machines.all().stream()
                 .filter(Machine::isUp)
                 .findFirst()
                 .map(LinkControl::whyNoNetem)
@@ -126,7 +127,7 @@ public final class LinkControl {
         NodeLinks state = requireNonNull(desired(faults).get(node));
         // A command first: its duration shows the machine's speed, which sets the time limit for its Toxiproxy.
         save(node, state).run();
-        awaitToxiproxy(RunningCluster.of(cluster).machines().of(node), "after the start of its machine");
+        awaitToxiproxy(machines.of(node), "after the start of its machine");
         apply(node, Optional.empty(), state).run();
     }
 
@@ -154,7 +155,7 @@ public final class LinkControl {
         Parallel.forEach(List.copyOf(clean.entrySet()), node -> {
             if (adrift.contains(node.getKey().name())) {
                 apply(node.getKey(), Optional.empty(), node.getValue()).run();
-            } else if (!SavedFaults.areClean(RunningCluster.of(cluster).machines().of(node.getKey()), node.getValue())) {
+            } else if (!SavedFaults.areClean(machines.of(node.getKey()), node.getValue())) {
                 save(node.getKey(), node.getValue()).run();
             }
         });
@@ -167,7 +168,7 @@ public final class LinkControl {
     public List<String> adrift(Map<String, LinkFault> faults) {
         return Parallel.map(
                         List.copyOf(desired(faults).entrySet()),
-                        node -> hasState(RunningCluster.of(cluster).machines().of(node.getKey()), node.getValue())
+                        node -> hasState(machines.of(node.getKey()), node.getValue())
                                 ? Optional.<String>empty()
                                 : Optional.of(node.getKey().name()))
                 .stream()
@@ -188,7 +189,7 @@ public final class LinkControl {
                 .filter(node -> !node.getValue().equals(others.get(node.getKey())))
                 .toList();
         return Parallel.map(enforcing, node -> {
-                    Machine machine = RunningCluster.of(cluster).machines().of(node.getKey());
+                    Machine machine = machines.of(node.getKey());
                     List<ToxicProxy> proxies = node.getValue().proxies();
                     try {
                         return proxies.equals(requireNonNull(others.get(node.getKey()))
@@ -303,7 +304,7 @@ public final class LinkControl {
     /** A change that does nothing if the machine is down. Checks this only after a failure, because the check takes as long as a change. */
     private Runnable ifUp(NodeSpec node, Consumer<Machine> change) {
         return () -> {
-            Machine machine = RunningCluster.of(cluster).machines().of(node);
+            Machine machine = machines.of(node);
             try {
                 change.accept(machine);
             } catch (LinkException | MachineException e) {
@@ -331,7 +332,7 @@ public final class LinkControl {
     }
 
     private String address(NodeSpec node) {
-        return RunningCluster.of(cluster).machines().of(node).address();
+        return machines.of(node).address();
     }
 
     /**

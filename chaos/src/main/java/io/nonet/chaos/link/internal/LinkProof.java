@@ -1,8 +1,8 @@
 package io.nonet.chaos.link.internal;
 
+import io.nonet.cluster.internal.Machines;
 import io.nonet.chaos.link.Effect;
 import io.nonet.chaos.link.LinkFault;
-import io.nonet.cluster.internal.RunningCluster;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.chaos.link.internal.Probe.Result;
@@ -61,6 +61,7 @@ public final class LinkProof {
     private static final Duration WORKING_LIMIT = Duration.ofSeconds(20);
 
     private final Cluster cluster;
+private final Machines machines;
     private final LinkFault fault;
     private final Map<Probe, Predicate<Result>> evidence;
     /** The probes that can show the fault although others are active. */
@@ -79,8 +80,8 @@ public final class LinkProof {
      * @param others the other active network faults
      * @param broken the services that other faults break, such as {@code consul-0/consul}; {@code consul-0/link} stands for a whole machine
      */
-    public LinkProof(Cluster cluster, LinkFault fault, Collection<LinkFault> others, Set<String> broken) {
-        this.cluster = requireNonNull(cluster, "cluster");
+    public LinkProof(Cluster cluster, Machines machines, LinkFault fault, Collection<LinkFault> others, Set<String> broken) {
+        this.cluster = requireNonNull(cluster, "cluster"); this.machines = machines;
         this.fault = requireNonNull(fault, "fault");
         this.evidence = evidence(cluster.topology(), fault);
         int all = evidence.size();
@@ -205,7 +206,7 @@ public final class LinkProof {
      * @throws LinkException if a probe still fails at the end of the time limit; the message names it
      */
     public String awaitHeal() {
-        List<String> off = RunningCluster.of(cluster).machines().allOff().stream()
+        List<String> off = machines.allOff().stream()
                 .map(machine -> machine.node().name())
                 .toList();
         List<Probe> possible = undisturbed.stream()
@@ -241,7 +242,7 @@ public final class LinkProof {
 
     /** The speed of the first machine, which stands for all: the machines of a cluster are of one kind. */
     private HostSpeed hostSpeed() {
-        return RunningCluster.of(cluster).machines().all().get(0).hostSpeed();
+        return machines.all().get(0).hostSpeed();
     }
 
     /**
@@ -266,7 +267,7 @@ public final class LinkProof {
         Map<Probe, Result> results = new HashMap<>();
         Set<Probe> open = new LinkedHashSet<>(probes);
         Waiting.await(failure).forever().until(() -> {
-            results.putAll(Probe.run(cluster, open, answerLimit, answerSpeed.get()));
+            results.putAll(Probe.run(cluster, machines, open, answerLimit, answerSpeed.get()));
             open.removeIf(probe -> expected.test(probe, requireNonNull(results.get(probe))));
             return open.isEmpty()
                     || clock.nanos() - start > hostSpeed().stretch(limit).toNanos();

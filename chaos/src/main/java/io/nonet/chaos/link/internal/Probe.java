@@ -1,6 +1,6 @@
 package io.nonet.chaos.link.internal;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.Machines;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
@@ -70,28 +70,28 @@ record Probe(Link link, Method method, int size) {
      * @param hostSpeed the speed by which to extend time limits
      * @throws LinkException if a node cannot run the probe
      */
-    static Map<Probe, Result> run(Cluster cluster, Collection<Probe> probes, Duration limit, HostSpeed hostSpeed) {
+    static Map<Probe, Result> run(Cluster cluster, Machines machines, Collection<Probe> probes, Duration limit, HostSpeed hostSpeed) {
         Map<String, List<Probe>> byOrigin =
                 probes.stream().collect(groupingBy(probe -> probe.link().from(), LinkedHashMap::new, toList()));
         Map<Probe, Result> results = new ConcurrentHashMap<>();
         Duration answerLimit = hostSpeed.stretch(limit);
         Parallel.forEach(List.copyOf(byOrigin.entrySet()), origin -> {
             if (origin.getKey().equals(Link.HOST)) {
-                Parallel.forEach(origin.getValue(), probe -> results.put(probe, probe.fromHost(cluster, answerLimit)));
+                Parallel.forEach(origin.getValue(), probe -> results.put(probe, probe.fromHost(cluster, machines, answerLimit)));
             } else {
-                Machine machine = RunningCluster.of(cluster).machines().of(origin.getKey());
-                results.putAll(fromNode(cluster, machine, origin.getValue(), answerLimit, hostSpeed.stretch(LOST)));
+                Machine machine = machines.of(origin.getKey());
+                results.putAll(fromNode(machines, machine, origin.getValue(), answerLimit, hostSpeed.stretch(LOST)));
             }
         });
         return results;
     }
 
     private static Map<Probe, Result> fromNode(
-            Cluster cluster, Machine machine, List<Probe> probes, Duration limit, Duration lost) {
+            Machines machines, Machine machine, List<Probe> probes, Duration limit, Duration lost) {
         List<String> command = new ArrayList<>(List.of("/usr/local/lib/nonet/probe", Long.toString(limit.toMillis())));
         Map<String, Probe> byArgument = new HashMap<>();
         for (Probe probe : probes) {
-            byArgument.put(probe.argument(RunningCluster.of(cluster).machines().of(probe.link().to()).address(), lost), probe);
+            byArgument.put(probe.argument(machines.of(probe.link().to()).address(), lost), probe);
         }
         command.addAll(byArgument.keySet());
         ExecResult ran = machine.exec(limit.plus(START), command);
@@ -126,8 +126,8 @@ record Probe(Link link, Method method, int size) {
         };
     }
 
-    private Result fromHost(Cluster cluster, Duration limit) {
-        Machine machine = RunningCluster.of(cluster).machines().of(link.to());
+    private Result fromHost(Cluster cluster, Machines machines, Duration limit) {
+        Machine machine = machines.of(link.to());
         // Also updates its ports, which change in a cluster of an earlier release if another process restarts the
         // machine.
         machine.isUp();

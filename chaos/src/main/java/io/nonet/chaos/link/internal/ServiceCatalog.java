@@ -1,13 +1,14 @@
 package io.nonet.chaos.link.internal;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.AgentSystems;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.internal.OwnServices;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.nonet.client.consul.Consistency;
 import io.nonet.client.consul.ConsulClient;
 import io.nonet.client.nomad.NomadClient;
-import io.nonet.cluster.internal.AgentSystem;
+import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Gateways;
 import io.nonet.cluster.internal.TimeoutRetry;
@@ -22,7 +23,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The services of a cluster's jobs, in Consul and in all of Nomad's namespaces. Asks any server that answers. */
-public record ServiceCatalog(Cluster cluster) {
+public record ServiceCatalog(Cluster cluster, Machines machines, AgentSystems systems) {
     private static final String SIDECAR = "-sidecar-proxy";
     private static final Duration TO_ANSWER = Duration.ofSeconds(3);
 
@@ -114,20 +115,20 @@ public record ServiceCatalog(Cluster cluster) {
 
     private <T> T consul(Function<ConsulClient, T> call) {
         return first(
-                RunningCluster.of(cluster).systems().consul(),
+                systems.consul(),
                 (server, limit) ->
                         call.apply(cluster.consul(server).withCallTimeout(limit).with(Consistency.STALE)));
     }
 
     private <T> T nomad(Function<NomadClient, T> call) {
         return first(
-                RunningCluster.of(cluster).systems().nomad(),
+                systems.nomad(),
                 (server, limit) ->
                         call.apply(cluster.nomad(server).withCallTimeout(limit).stale()));
     }
 
     private <T> T first(AgentSystem system, BiFunction<NodeSpec, Duration, T> call) {
-        Duration limit = RunningCluster.of(cluster).machines().all().get(0).hostSpeed().stretch(TO_ANSWER);
+        Duration limit = machines.all().get(0).hostSpeed().stretch(TO_ANSWER);
         return TimeoutRetry.firstOf(system.servers(), limit, call, server -> !system.answers(server));
     }
 }

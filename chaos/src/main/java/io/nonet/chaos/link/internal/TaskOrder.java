@@ -1,10 +1,11 @@
 package io.nonet.chaos.link.internal;
 
+import io.nonet.cluster.internal.running.AgentSystems;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.chaos.ServiceFault;
 import io.nonet.chaos.link.Effect;
 import io.nonet.chaos.link.Way;
 import io.nonet.chaos.link.Partition;
-import io.nonet.cluster.internal.RunningCluster;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.internal.Json;
@@ -89,21 +90,21 @@ public final class TaskOrder {
      *
      * @throws TopologyException if a service has no instance; the message lists those that have
      */
-    public static TaskOrder ofCalls(Cluster cluster, List<Way> ways, Effect effect, boolean sparesChecks) {
-        TaskTraffic traffic = new TaskTraffic(cluster);
+    public static TaskOrder ofCalls(Cluster cluster, Machines machines, AgentSystems systems, List<Way> ways, Effect effect, boolean sparesChecks) {
+        TaskTraffic traffic = new TaskTraffic(cluster, machines);
         Map<String, ObjectNode> sides = new HashMap<>();
         ArrayNode calls = Json.object().arrayNode();
-        List<Outsider> outsiders = RunningCluster.of(cluster).machines().all().stream()
+        List<Outsider> outsiders = machines.all().stream()
                 .filter(machine -> !machine.node().is(Role.NOMAD_CLIENT))
                 .map(Outsider::new)
                 .toList();
         for (Way way : ways) {
             ObjectNode call = calls.addObject()
                     .put("name", TaskTraffic.PROXIES + way.from().replaceAll("[^\\w-]", "."));
-            call.set("from", sides.computeIfAbsent(way.from(), name -> side(cluster, name)));
-            call.set("to", sides.computeIfAbsent(way.to(), name -> side(cluster, name)));
+            call.set("from", sides.computeIfAbsent(way.from(), name -> side(cluster, machines, systems, name)));
+            call.set("to", sides.computeIfAbsent(way.to(), name -> side(cluster, machines, systems, name)));
             if (!way.from().contains(":")) {
-                ServiceCatalog catalog = new ServiceCatalog(cluster);
+                ServiceCatalog catalog = new ServiceCatalog(cluster, machines, systems);
                 String service = way.to().substring(ServiceFault.SERVICE.length());
                 List<String> instances = catalog.instances(service);
                 List<String> exposed = catalog.exposed(service);
@@ -133,10 +134,10 @@ public final class TaskOrder {
         });
     }
 
-    private static ObjectNode side(Cluster cluster, String name) {
+    private static ObjectNode side(Cluster cluster, Machines machines, AgentSystems systems, String name) {
         ObjectNode side = Json.object();
         if (name.startsWith(ServiceFault.SERVICE)) {
-            ServiceCatalog catalog = new ServiceCatalog(cluster);
+            ServiceCatalog catalog = new ServiceCatalog(cluster, machines, systems);
             String service = name.substring(ServiceFault.SERVICE.length());
             catalog.urls(service).forEach(side.putArray("urls")::add);
             if (side.path("urls").isEmpty()) {
@@ -152,7 +153,7 @@ public final class TaskOrder {
             side.putArray("urls")
                     .add(ServiceCatalog.urlOfGroup(name.substring(GROUP.length(), slash), name.substring(slash + 1)));
         } else if (!name.equals(ServiceFault.ANYONE)) {
-            side.put("address", RunningCluster.of(cluster).machines().of(name).address());
+            side.put("address", machines.of(name).address());
         }
         return side;
     }
@@ -162,13 +163,13 @@ public final class TaskOrder {
      *
      * @param unprobed ways on which no call can show it
      */
-    public static TaskOrder ofNodes(Cluster cluster, Partition partition, Set<Way> unprobed) {
-        TaskTraffic traffic = new TaskTraffic(cluster);
+    public static TaskOrder ofNodes(Cluster cluster, Machines machines, Partition partition, Set<Way> unprobed) {
+        TaskTraffic traffic = new TaskTraffic(cluster, machines);
         boolean partsAll = partition.waysBetweenNodes().stream()
                         .flatMap(way -> Stream.of(way.from(), way.to()))
                         .distinct()
                         .count()
-                == RunningCluster.of(cluster).machines().all().size();
+                == machines.all().size();
         // Each way needs a call from only one of its ends. An isolated client makes them all.
         Map<Way, String> probers = LinkControl.droppingNodes(partition.waysBetweenNodes());
         probers.replaceAll((way, node) -> cluster.topology().node(node).is(Role.NOMAD_CLIENT)
@@ -180,7 +181,7 @@ public final class TaskOrder {
                 boolean sends = way.from().equals(machine.node().name());
                 if (sends || way.to().equals(machine.node().name())) {
                     String peer =
-                            RunningCluster.of(cluster).machines().of(sends ? way.to() : way.from()).address();
+                            machines.of(sends ? way.to() : way.from()).address();
                     order.withArray(sends ? "mute" : "deaf").add(peer);
                     if (machine.node().name().equals(probers.get(way))
                             && !unprobed.contains(way)
@@ -191,7 +192,7 @@ public final class TaskOrder {
             }
             for (String list : List.of("mute", "deaf")) {
                 List<String> spared = new ArrayList<>(
-                        RunningCluster.of(cluster).machines().all().stream().map(Machine::address).toList());
+                        machines.all().stream().map(Machine::address).toList());
                 order.path(list).forEach(peer -> spared.remove(peer.asText()));
                 if (spared.size() == 1
                         || (partsAll && spared.size() <= order.path(list).size())) {

@@ -1,6 +1,6 @@
 package io.nonet.chaos.link.internal;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.Machines;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.internal.Json;
 import io.nonet.client.nomad.NomadAcl;
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * Controls the scripts in {@code task-traffic}, which drop or delay the traffic of tasks on each Nomad client. A command to them is called
  * an order. The scripts follow moving instances by themselves, since the process that injected a fault may have ended.
  */
-public record TaskTraffic(Cluster cluster) {
+public record TaskTraffic(Cluster cluster, Machines clusterMachines) {
     /** The beginning of the names of their proxies. */
     public static final String PROXIES = "tasks.";
 
@@ -59,7 +59,7 @@ public record TaskTraffic(Cluster cluster) {
 
     /** The clients whose machines are up. */
     public List<Machine> clients() {
-        return thoseUp(RunningCluster.of(cluster).machines().all().stream()
+        return thoseUp(clusterMachines.all().stream()
                 .filter(machine -> machine.node().is(Role.NOMAD_CLIENT))
                 .toList());
     }
@@ -101,8 +101,8 @@ public record TaskTraffic(Cluster cluster) {
                 .put("subnet", subnet())
                 .put("patience", machine.hostSpeed().stretch(ORDER_TIMEOUT).toSeconds());
         order.putArray("calls");
-        RunningCluster.of(cluster).machines().all().stream().map(Machine::address).forEach(order.putArray("nodes")::add);
-        RunningCluster.of(cluster).machines().all().stream()
+        clusterMachines.all().stream().map(Machine::address).forEach(order.putArray("nodes")::add);
+        clusterMachines.all().stream()
                 .filter(other -> other.node().is(Role.NOMAD_CLIENT))
                 .map(Machine::address)
                 .forEach(order.putArray("clients")::add);
@@ -113,7 +113,7 @@ public record TaskTraffic(Cluster cluster) {
         return cluster.topology()
                 .subnet()
                 .map(Subnet::toString)
-                .orElseGet(() -> RunningCluster.of(cluster).machines().all().get(0).address().replaceFirst("\\d+$", "0/24"));
+                .orElseGet(() -> clusterMachines.all().get(0).address().replaceFirst("\\d+$", "0/24"));
     }
 
     /** The lines that the scripts print; none if the machine never got them. */
@@ -128,7 +128,7 @@ public record TaskTraffic(Cluster cluster) {
 
     /** Ends an order. Returns the number of packets of callers that it has met. */
     public long remove(String id) {
-        return remove(id, thoseUp(RunningCluster.of(cluster).machines().all()));
+        return remove(id, thoseUp(clusterMachines.all()));
     }
 
     private static long remove(String id, List<Machine> machines) {
@@ -151,7 +151,7 @@ public record TaskTraffic(Cluster cluster) {
     public Map<String, String> losses(String id) {
         Map<String, String> losses = new LinkedHashMap<>();
         Parallel.byItem(
-                        thoseUp(RunningCluster.of(cluster).machines().all()),
+                        thoseUp(clusterMachines.all()),
                         machine -> machine.run(
                                 LIMIT,
                                 "cannot check the rules for its tasks",

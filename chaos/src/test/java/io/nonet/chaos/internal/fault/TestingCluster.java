@@ -1,13 +1,12 @@
 package io.nonet.chaos.internal.fault;
 
-import io.nonet.cluster.internal.RunningCluster;
-import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cluster.testing.StandingCluster;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** A cluster of nine nodes with fake machines and no agents. */
-public record TestingCluster(Cluster cluster) {
+public record TestingCluster(RunningCluster cluster) {
     public static TestingCluster in(Path folder) {
         AtomicLong clockOffset = new AtomicLong();
         return new TestingCluster(StandingCluster.of(
@@ -15,6 +14,6 @@ public record TestingCluster(Cluster cluster) {
     }
 
     public TestingMachine machine(String node) {
-        return (TestingMachine) RunningCluster.of(cluster).machines().of(node);
+        return (TestingMachine) cluster.machines().of(node);
     }
 }

@@ -1,7 +1,6 @@
 package io.nonet.chaos.internal.fault;
 
-import io.nonet.chaos.Healed;
-import io.nonet.chaos.Fault;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.MachineException;
 import java.util.ArrayList;
@@ -17,7 +16,7 @@ public final class TestingFaults {
 
     /** Fake faults for this cluster. */
     public FaultInjector on(Cluster cluster) {
-        return new FaultInjector(cluster, _ -> fault -> new FakeMechanism(fault.kind()));
+        return new FaultInjector(RunningCluster.of(cluster), _ -> fault -> new FakeMechanism(fault.kind()));
     }
 
     /** The calls so far, such as {@code prove kill}. */

@@ -38,7 +38,7 @@ class LinkControlTest {
     @BeforeEach
     void findCluster(@TempDir Path folder) {
         testing = TestingCluster.in(folder);
-        control = new LinkControl(testing.cluster());
+        control = new LinkControl(testing.cluster(), testing.cluster().machines());
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.nonet.chaos.link.internal;
 
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.chaos.link.Effect;
 import io.nonet.chaos.link.Partition;
 import io.nonet.chaos.link.Scope;
@@ -9,7 +10,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.chaos.internal.fault.TestingCluster;
 import io.nonet.chaos.internal.fault.TestingMachine;
-import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.HostSpeed;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,7 +32,7 @@ class LinkProofTest {
     /** Its connections are probed too, because the cut affects the answers on them. */
     private TestingMachine other;
 
-    private Cluster cluster;
+    private RunningCluster cluster;
     private LinkProof proof;
 
     @BeforeEach
@@ -41,7 +41,7 @@ class LinkProofTest {
         machine = testing.machine("consul-0");
         other = testing.machine("consul-1");
         cluster = testing.cluster();
-        proof = new LinkProof(cluster, CUT, List.of(), Set.of());
+        proof = new LinkProof(cluster, cluster.machines(), CUT, List.of(), Set.of());
     }
 
     @Test
@@ -90,7 +90,7 @@ class LinkProofTest {
     @Test
     void linksToABrokenAgentAreLeftOut() {
         probesReturn("silent 500.0", "0 answered");
-        LinkProof beside = new LinkProof(cluster, CUT, List.of(), Set.of("consul-1/consul"));
+        LinkProof beside = new LinkProof(cluster, cluster.machines(), CUT, List.of(), Set.of("consul-1/consul"));
 
         assertThat(beside.awaitEffect(HostSpeed.USUAL)).contains("1 UDP", "not tried");
         assertThat(machine.commands()).noneMatch(command -> command.contains("tcp:"));
@@ -98,7 +98,7 @@ class LinkProofTest {
 
     @Test
     void aFaultOfAMachineThatIsOffIsRefusedWithoutProbes() {
-        LinkProof beside = new LinkProof(cluster, CUT, List.of(), Set.of("consul-1/link"));
+        LinkProof beside = new LinkProof(cluster, cluster.machines(), CUT, List.of(), Set.of("consul-1/link"));
 
         assertThatThrownBy(beside::answersBefore).isInstanceOf(LinkException.class);
         assertThat(machine.commands()).isEmpty();

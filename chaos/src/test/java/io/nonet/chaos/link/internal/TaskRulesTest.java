@@ -1,6 +1,5 @@
 package io.nonet.chaos.link.internal;
 
-import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.chaos.link.Partition;
 import static io.nonet.chaos.link.internal.TestingClient.BRIDGED;
 import static io.nonet.chaos.link.internal.TestingClient.ELSEWHERE;
@@ -143,10 +142,10 @@ class TaskRulesTest {
 
     @Test
     void aPartitionDropsOnlyItsDirectionAndLeavesTheAgentsToTheirLinks() throws Exception {
-        TestingMachine machine = (TestingMachine) RunningCluster.of(client.cluster).machines().all().get(6);
-        String peer = RunningCluster.of(client.cluster).machines().all().get(7).node().name();
+        TestingMachine machine = (TestingMachine) client.cluster.machines().all().get(6);
+        String peer = client.cluster.machines().all().get(7).node().name();
         TaskOrder.ofNodes(
-                        client.cluster, Partition.oneWay(List.of(machine.node().name()), List.of(peer)), Set.of())
+                        client.cluster, client.cluster.machines(), Partition.oneWay(List.of(machine.node().name()), List.of(peer)), Set.of())
                 .apply("f1");
 
         client.run("apply", "f1", machine.commands().get(0).split(" apply f1 ")[1]);

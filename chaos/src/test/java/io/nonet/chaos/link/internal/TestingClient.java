@@ -1,6 +1,6 @@
 package io.nonet.chaos.link.internal;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.chaos.ServiceFault;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,7 +9,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.chaos.internal.fault.TestingCluster;
 import io.nonet.client.internal.Json;
-import io.nonet.cluster.Cluster;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -29,7 +28,7 @@ final class TestingClient {
     static final String ON_HOST = "bbbbbbbb-0000-0000-0000-000000000000";
     static final String ELSEWHERE = "cccccccc-0000-0000-0000-000000000000";
 
-    final Cluster cluster;
+    final RunningCluster cluster;
     private final Path folder;
     private long now = 1000;
 
@@ -101,8 +100,8 @@ final class TestingClient {
 
     /** An order for the calls to {@code db}, from {@code web}, an address, or {@code *}. */
     ObjectNode order(String action, String callers) {
-        ObjectNode order = new TaskTraffic(cluster)
-                .order(RunningCluster.of(cluster).machines().all().get(6), action)
+        ObjectNode order = new TaskTraffic(cluster, cluster.machines())
+                .order(cluster.machines().all().get(6), action)
                 .put("percent", 100);
         ObjectNode call = order.withArray("calls").addObject().put("name", TaskTraffic.PROXIES + "callers");
         call.putObject("to").putArray("urls").add("https://agent.invalid/db");

@@ -1,10 +1,10 @@
 package io.nonet.pipeline.internal;
 
 import io.nonet.docker.internal.LoneMachine;
-import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Finding;
 import io.nonet.observe.Verdict;
 import io.nonet.pipeline.internal.cluster.JobCluster;
-import io.nonet.pipeline.internal.host.Host;
+import io.nonet.cli.internal.host.Host;
 import io.nonet.pipeline.internal.read.ReadJob;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.jobs.internal.prepare.AdaptedJob;

@@ -3,11 +3,10 @@ package io.nonet.pipeline.internal;
 import io.nonet.junit.internal.FailureWords;
 import io.nonet.jobs.internal.parse.JobParser;
 import io.nonet.jobs.internal.prepare.JobAdapter;
-import io.nonet.cluster.internal.RunningCluster;
-import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.jobs.internal.KeptData;
-import io.nonet.jobs.internal.fit.FittedCluster;
+import io.nonet.trial.internal.fit.FittedCluster;
 import io.nonet.observe.RunFolder;
 import io.nonet.pipeline.internal.cluster.JobCluster;
 import io.nonet.pipeline.internal.cluster.Parser;
@@ -17,7 +16,7 @@ import io.nonet.pipeline.internal.repository.JobEntry;
 import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.jobs.internal.parse.SharedVariables;
+import io.nonet.trial.internal.run.SharedVariables;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.git.OldFiles;
 import io.nonet.trial.internal.run.LastingStart;
@@ -144,13 +143,13 @@ public final class LastingJobs {
      * @param run for the logs of tasks that do not start
      * @throws JobFileException if Nomad refuses a file; no job is changed then
      */
-    public List<Outcome> start(Cluster cluster, Optional<RunFolder> run) {
+    public List<Outcome> start(RunningCluster cluster, Optional<RunFolder> run) {
         Topology topology = cluster.topology();
         // Each file takes a process of Nomad's on one node.
         List<AdaptedJob> jobs = new ArrayList<>(startable().stream()
                 .gather(Gatherers.windowFixed(Parser.AT_ONCE))
                 .flatMap(some ->
-                        Parallel.map(some, file -> JobAdapter.of(file, topology, one -> JobParser.of(one).parse(cluster))).stream())
+                        Parallel.map(some, file -> JobAdapter.of(file, topology, one -> JobParser.of(one).parse(cluster, cluster.directory(), cluster.machines(), cluster.systems()))).stream())
                 .toList());
         requireDistinct(jobs);
         leaveOut(jobs, job -> fitting.running(topology, new ParsedJobs(List.of(job), List.of())));
@@ -161,7 +160,7 @@ public final class LastingJobs {
             variables.addAll(file.needs().nomadVariables().keySet());
         }
         List<Outcome> outcomes = new ArrayList<>(
-                new LastingStart(cluster, run).run(jobs, KeptData.of(RunningCluster.of(cluster).directory(), keys, variables)));
+                new LastingStart(cluster, run).run(jobs, KeptData.of(cluster.directory(), keys, variables)));
         outcomes.addAll(refused.values());
         return outcomes;
     }

@@ -1,19 +1,22 @@
 package io.nonet.pipeline.internal;
 
+import io.nonet.trial.internal.disturb.DisturbanceActions;
+import io.nonet.pipeline.internal.cluster.JobCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.junit.internal.FailureWords;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.Parallel;
-import io.nonet.jobs.internal.fit.FittedCluster;
+import io.nonet.trial.internal.fit.FittedCluster;
 import io.nonet.jobs.internal.mistakes.FileMistakes;
-import io.nonet.jobs.internal.settings.WrongSettingException;
+import io.nonet.cli.internal.settings.WrongSettingException;
 import io.nonet.pipeline.internal.cluster.ClusterChoice;
 import io.nonet.pipeline.internal.cluster.Parser;
-import io.nonet.pipeline.internal.findings.CommandReport;
+import io.nonet.cli.internal.host.CommandReport;
 import io.nonet.pipeline.internal.findings.JobResults;
-import io.nonet.pipeline.internal.host.ErrorKind;
+import io.nonet.cli.internal.host.ErrorKind;
 import io.nonet.pipeline.internal.host.Frontend;
-import io.nonet.pipeline.internal.host.Host;
-import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
+import io.nonet.cli.internal.host.Host;
+import io.nonet.cli.internal.host.InputFile.WrongFileException;
 import io.nonet.pipeline.internal.launch.FittedJob;
 import io.nonet.pipeline.internal.launch.JobQueue;
 import io.nonet.pipeline.internal.launch.TrialRunner;
@@ -29,7 +32,6 @@ import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;
 import io.nonet.trial.internal.change.PlannedChange;
-import io.nonet.trial.internal.disturb.DisturbanceAction;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.fix.Fix;
 import io.nonet.trial.internal.git.OldFiles;
@@ -104,7 +106,7 @@ public final class Pipeline implements AutoCloseable {
                 }
                 boolean endsByItself = !job.request().onlyStarts()
                         && job.request().selection().named().stream()
-                                .noneMatch(one -> DisturbanceAction.of(one).suitsBatchJobs())
+                                .noneMatch(one -> DisturbanceActions.of(one).suitsBatchJobs())
                         && parsed.jobs().stream().allMatch(one -> one.model().isBatch());
                 fitted.put(
                         job.entry().name(),
@@ -322,7 +324,7 @@ public final class Pipeline implements AutoCloseable {
     private void withParsers(List<ReadJob> jobs, JobResults results, BiConsumer<ReadJob, Parser> step) {
         Map<Versions, List<ReadJob>> byVersion = jobs.stream()
                 .collect(Collectors.groupingBy(
-                        job -> Parser.versions(job.cluster().base()), LinkedHashMap::new, Collectors.toList()));
+                        job -> JobCluster.versions(job.cluster().base()), LinkedHashMap::new, Collectors.toList()));
         for (List<ReadJob> alike : byVersion.values()) {
             Topology base = alike.get(0).cluster().base();
             // A failure of this is not about any job.
@@ -352,7 +354,8 @@ public final class Pipeline implements AutoCloseable {
     /** A running cluster parses for itself, since this computer may have no Docker then. */
     private ParsedJobs parse(ReadJob job) {
         if (job.cluster().running().isPresent()) {
-            return ParsedJobs.on(frontend.open(job.cluster().running().get()), job.request());
+            RunningCluster running = frontend.open(job.cluster().running().get());
+return ParsedJobs.on(running, running.directory(), running.machines(), running.systems(), job.request());
         }
         host.buildMachineImages(job.cluster().base());
         host.validate(job.cluster().base());
@@ -375,7 +378,7 @@ public final class Pipeline implements AutoCloseable {
                 ? choice.fitting().running(choice.base(), parsed)
                 : choice.fitting().fitted(choice.base(), parsed, job.request().onlyStarts());
         return new FittedJob(
-                job.with(job.request().forJobs(parsed, cluster.topology())),
+                job.with(ParsedJobs.forJobs(job.request(), parsed, cluster.topology())),
                 parsed,
                 cluster,
                 launched -> frontend.command(Stream.of(

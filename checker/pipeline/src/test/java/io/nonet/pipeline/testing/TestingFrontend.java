@@ -1,6 +1,6 @@
 package io.nonet.pipeline.testing;
 
-import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.pipeline.internal.host.Frontend;
 import io.nonet.pipeline.internal.host.TrialDisplay;
 import io.nonet.scenarios.trial.Disturbance;
@@ -34,7 +34,7 @@ public final class TestingFrontend implements Frontend {
     }
 
     @Override
-    public Cluster open(String name) {
+    public RunningCluster open(String name) {
         throw new AssertionError("no trial runs");
     }
 

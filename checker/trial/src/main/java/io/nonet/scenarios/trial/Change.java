@@ -61,11 +61,11 @@ public final class Change {
         return new Change(files, versions, Optional.of(folder));
     }
 
-    Optional<Path> snapshot() {
+    public Optional<Path> snapshot() {
         return snapshot;
     }
 
-    AgentChange on(Topology running) {
+    public AgentChange on(Topology running) {
         Topology from = files.isEmpty() ? running : withVersionsOf(running, files.get(0));
         if (!AgentProfiles.of(from)
                 .map(like -> like.profiles())

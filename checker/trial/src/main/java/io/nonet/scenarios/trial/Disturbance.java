@@ -1,11 +1,9 @@
 package io.nonet.scenarios.trial;
 
 import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.topology.Topology;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -117,11 +115,6 @@ public enum Disturbance {
 
     private boolean canBeChosen() {
         return this != CHANGE && this != WAY_BACK;
-    }
-
-    /** What it needs and a topology lacks, such as {@code 2 nomad-clients}: a client to move to, or servers that elect another leader. */
-    public Optional<String> lackIn(Topology topology) {
-        return NodeNeeds.lack(this, topology);
     }
 
     /**

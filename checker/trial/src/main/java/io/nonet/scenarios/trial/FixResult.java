@@ -2,7 +2,7 @@ package io.nonet.scenarios.trial;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.Advice;
 import io.nonet.scenarios.workload.JobFile;
 import java.util.List;
 

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.nonet.observe.Diagnosis;
 import io.nonet.observe.Judged;
 import io.nonet.observe.Observation.JobTried;
-import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Finding;
 import io.nonet.observe.Verdict;
 import io.nonet.reports.model.internal.ProblemWords;
 import io.nonet.jobs.internal.prepare.Substitutes;

@@ -1,10 +1,10 @@
 package io.nonet.scenarios.trial;
 
+import io.nonet.cluster.internal.running.RunningCluster;
 import static io.nonet.scenarios.trial.AdviceProof.prove;
 import static io.nonet.scenarios.trial.MistakenJob.FORMS;
 import static io.nonet.scenarios.trial.MistakenJob.OF_SERVICE_JOBS;
 
-import io.nonet.cluster.Cluster;
 import io.nonet.junit.NonetExtension;
 import io.nonet.scenarios.SmallTopology;
 import io.nonet.scenarios.trial.MistakenJob.Mistake;
@@ -26,7 +26,7 @@ class AdviceIT {
             NonetExtension.builder().topology(SmallTopology.WITH_TWO_CLIENTS).build();
 
     @Test
-    void aStopCutsNoAnswerOffWithADelayOrMoreTime(Cluster cluster) {
+    void aStopCutsNoAnswerOffWithADelayOrMoreTime(RunningCluster cluster) {
         prove(
                 cluster,
                 Stream.concat(Mistake.NO_DELAY.in(FORMS), Mistake.SHORT_KILL_TIMEOUT.in(FORMS.subList(1, 4))),
@@ -34,12 +34,12 @@ class AdviceIT {
     }
 
     @Test
-    void aReplacementGetsNoRequestsBeforeItsCheckPasses(Cluster cluster) {
+    void aReplacementGetsNoRequestsBeforeItsCheckPasses(RunningCluster cluster) {
         prove(cluster, Mistake.NO_CHECK.in(OF_SERVICE_JOBS), trial -> trial.against(Disturbance.DRAINED_CLIENT));
     }
 
     @Test
-    void anUpdateKeepsAnInstanceThatAnswers(Cluster cluster) {
+    void anUpdateKeepsAnInstanceThatAnswers(RunningCluster cluster) {
         prove(
                 cluster,
                 Stream.concat(
@@ -48,7 +48,7 @@ class AdviceIT {
     }
 
     @Test
-    void aChangedKeyRestartsNoTask(Cluster cluster) {
+    void aChangedKeyRestartsNoTask(RunningCluster cluster) {
         cluster.consul().kv().put("level", "1");
 
         prove(
@@ -60,7 +60,7 @@ class AdviceIT {
     }
 
     @Test
-    void aCrashOfTheOnlyInstanceIsShortOrHidden(Cluster cluster) {
+    void aCrashOfTheOnlyInstanceIsShortOrHidden(RunningCluster cluster) {
         prove(
                 cluster,
                 Stream.of(Mistake.SLOW_TIMERS, Mistake.SLOW_REPLACEMENT, Mistake.SINGLE)

@@ -1,11 +1,11 @@
 package io.nonet.scenarios.trial;
 
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.jobs.internal.parse.JobParser;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.cluster.Cluster;
 import io.nonet.observe.Observation.JobTried;
-import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.Advice;
 import io.nonet.observe.Verdict;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.trial.internal.edit.AdviceEditor;
@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 final class AdviceProof {
     private AdviceProof() {}
 
-    static void prove(Cluster cluster, Stream<MistakenJob> mistaken, UnaryOperator<Trial> options) {
+    static void prove(RunningCluster cluster, Stream<MistakenJob> mistaken, UnaryOperator<Trial> options) {
         List<MistakenJob> jobs = mistaken.toList();
         UnaryOperator<Trial> asking = trial -> {
             Trial withRequests = trial;
@@ -37,7 +37,7 @@ final class AdviceProof {
         asking.apply(Trial.of(mended)).run(cluster).requireSurvived();
     }
 
-    private static JobFile following(Cluster cluster, MistakenJob job, TrialResult result) {
+    private static JobFile following(RunningCluster cluster, MistakenJob job, TrialResult result) {
         JobTried tried = result.disturbances().stream()
                 .filter(one -> one.details().orElseThrow().job().equals(job.name()))
                 .findFirst()
@@ -48,7 +48,7 @@ final class AdviceProof {
                 .map(Advice::stanza)
                 .containsAll(job.mistake().stanzas());
 
-        AdviceEditor editor = new AdviceEditor(JobParser.of(job.file()).parse(cluster), text -> text);
+        AdviceEditor editor = new AdviceEditor(JobParser.of(job.file()).parse(cluster, cluster.directory(), cluster.machines(), cluster.systems()), text -> text);
         String text = job.file().hcl();
         for (Advice advice : tried.advice()) {
             text = job.mistake().stanzas().contains(advice.stanza()) ? editor.merge(text, advice.lines()) : text;

@@ -1,8 +1,8 @@
 package io.nonet.scenarios.trial;
 
+import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.cluster.Cluster;
 import io.nonet.junit.NonetTest;
 import io.nonet.observe.FaultStage;
 import io.nonet.observe.Observation;
@@ -17,11 +17,11 @@ import org.junit.jupiter.api.Test;
 @Tag("trial")
 class AgentFaultsIT {
     @Test
-    void aSoundJobSurvivesThemAll(Cluster cluster) {
+    void aSoundJobSurvivesThemAll(RunningCluster cluster) {
         List<Disturbance> chosen = Disturbance.chosen(
                 "frozen-agent,restarted-docker,lost-datagrams,isolated-consul-leader,full-disk,isolated-nomad-leader");
 
-        TrialResult result = Trial.of(KnownGoodJob.of(Driver.DOCKER).prepare(cluster))
+        TrialResult result = Trial.of(KnownGoodJob.of(Driver.DOCKER).prepare(cluster, cluster.machines()))
                 .against(chosen)
                 .run(cluster);
 

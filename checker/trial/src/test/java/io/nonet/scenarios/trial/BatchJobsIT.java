@@ -1,5 +1,6 @@
 package io.nonet.scenarios.trial;
 
+import io.nonet.observe.Finding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cluster.Cluster;
@@ -56,7 +57,7 @@ class BatchJobsIT {
         TrialResult result = Trial.of(job("parameterized {}", "", 0)).run(cluster);
 
         assertThat(result.survived()).isFalse();
-        assertThat(result.otherFindings()).map(JobTried.Finding::id).containsExactly("work-too-short");
+        assertThat(result.otherFindings()).map(Finding::id).containsExactly("work-too-short");
         assertThat(result.disturbances()).isEmpty();
         assertThat(cluster.nomad().jobs().list("work/")).hasSize(1);
     }

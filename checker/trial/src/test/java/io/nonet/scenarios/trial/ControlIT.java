@@ -1,10 +1,13 @@
 package io.nonet.scenarios.trial;
 
+import static io.nonet.scenarios.trial.TestingShop.job;
+import io.nonet.trial.internal.run.TestingBaseline;
+import io.nonet.trial.internal.run.BaselineRun;
+import io.nonet.trial.internal.disturb.DisturbanceActions;
 import io.nonet.jobs.internal.parse.JobParser;
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.jobs.internal.prepare.JobPreparation;
 import static io.nonet.scenarios.trial.Disturbance.ROLLING_UPDATE;
-import static io.nonet.scenarios.trial.TestingShop.job;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -22,8 +25,6 @@ import io.nonet.jobs.internal.parse.ShippedJobFiles;
 import io.nonet.topology.versions.internal.Release;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;
-import io.nonet.trial.internal.disturb.DisturbanceAction;
-import io.nonet.trial.internal.run.BaselineRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -69,27 +70,27 @@ class ControlIT {
     }
 
     @Test
-    void theDisturbancesThatAFileCallsForHaveTheirControl(Cluster cluster) {
-        RunningJob job = RunningJob.run(cluster, JobParser.of(job("api", 1).file()).parse(cluster));
+    void theDisturbancesThatAFileCallsForHaveTheirControl(RunningCluster cluster) {
+        RunningJob job = RunningJob.run(cluster, JobParser.of(job("api", 1).file()).parse(cluster, cluster.directory(), cluster.machines(), cluster.systems()));
         List<Disturbance> calledFor = List.of(
                 Disturbance.HUNG_TASK, Disturbance.CRASHING_TASK, Disturbance.CHANGED_KEY, Disturbance.LOST_ARTIFACTS);
         String versions = Release.untested(cluster.topology()).orElseThrow();
 
-        BaselineRun control = BaselineRun.run(List.of(job), versions, calledFor, 0, Duration.ZERO);
+        BaselineRun control = TestingBaseline.run(List.of(job), versions, calledFor);
 
         assertThat(calledFor)
                 .map(one -> control.judge(failureIn(one)))
                 .allSatisfy(judged ->
                         assertThat(judged.verdict()).as(judged.reason()).isEqualTo(Verdict.FAILED));
-        assertThat(calledFor).allMatch(one -> DisturbanceAction.of(one).hasControl());
+        assertThat(calledFor).allMatch(one -> DisturbanceActions.of(one).hasControl());
         assertThat(cluster.timeline().snapshot().values(Step.class))
                 .filteredOn(step -> step.description().startsWith("baseline run: "))
                 .hasSizeGreaterThanOrEqualTo(calledFor.size());
     }
 
     @Test
-    void aJobIsNotBlamedOnClientsThatCannotStartASoundOneEither(Cluster cluster) {
-        cluster.topology().nomadClients().forEach(client -> move(RunningCluster.of(cluster).machines().of(client), NGINX, NGINX + ".away"));
+    void aJobIsNotBlamedOnClientsThatCannotStartASoundOneEither(RunningCluster cluster) {
+        cluster.topology().nomadClients().forEach(client -> move(cluster.machines().of(client), NGINX, NGINX + ".away"));
         try {
             TrialResult result = Trial.of(ShippedJobFiles.read("web"))
                     .against(ROLLING_UPDATE)
@@ -100,7 +101,7 @@ class ControlIT {
         } finally {
             cluster.topology()
                     .nomadClients()
-                    .forEach(client -> move(RunningCluster.of(cluster).machines().of(client), NGINX + ".away", NGINX));
+                    .forEach(client -> move(cluster.machines().of(client), NGINX + ".away", NGINX));
         }
     }
 
@@ -115,7 +116,7 @@ class ControlIT {
     }
 
     @Test
-    void theWarningsOfThePlanAreShown(Cluster cluster) {
+    void theWarningsOfThePlanAreShown(RunningCluster cluster) {
         new JobPreparation(cluster).prepare(job("api", 2).inGroup("update {\nmax_parallel = 9\n}").file());
 
         assertThat(cluster.timeline().snapshot().values(Step.class))

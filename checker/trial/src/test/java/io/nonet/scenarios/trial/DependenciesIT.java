@@ -1,10 +1,10 @@
 package io.nonet.scenarios.trial;
 
+import io.nonet.observe.Finding;
+import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.cluster.Cluster;
 import io.nonet.junit.NonetExtension;
-import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
 import io.nonet.scenarios.SmallTopology;
 import java.time.Duration;
@@ -25,7 +25,7 @@ class DependenciesIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"raw_exec", "docker", "bridge"})
-    void onlyTheCallerWithTimeOutsSurvives(String kind, Cluster cluster) {
+    void onlyTheCallerWithTimeOutsSurvives(String kind, RunningCluster cluster) {
         TrialResult result = Trial.of(Stream.concat(
                                 Stacks.of(cluster, "careful", kind, true).stream(),
                                 Stacks.of(cluster, "naive", kind, false).stream())
@@ -51,11 +51,11 @@ class DependenciesIT {
                 .hasSize(4)
                 .map(finding -> finding.call().orElseThrow())
                 .containsOnly(
-                        new JobTried.Call("careful-web", "careful-db"), new JobTried.Call("naive-web", "naive-db"));
+                        new Finding.Call("careful-web", "careful-db"), new Finding.Call("naive-web", "naive-db"));
     }
 
     @Test
-    void aDependencyThatNoRequestNeedsIsNotSurvived(Cluster cluster) {
+    void aDependencyThatNoRequestNeedsIsNotSurvived(RunningCluster cluster) {
         TrialResult result = Trial.of(Stacks.of(cluster, "idle", "raw_exec", false))
                 .against(Disturbance.LOST_DEPENDENCY)
                 .run(cluster);
@@ -65,7 +65,7 @@ class DependenciesIT {
     }
 
     @Test
-    void aCallerThatNobodyAsksIsNotSurvived(Cluster cluster) {
+    void aCallerThatNobodyAsksIsNotSurvived(RunningCluster cluster) {
         // Only its health check makes it call.
         TrialResult result = Trial.of(Stacks.of(cluster, "unasked", "raw_exec", true).stream()
                         .map(file -> file.withVariable("check", "/"))
@@ -79,7 +79,7 @@ class DependenciesIT {
     }
 
     @Test
-    void aDelayWithinTheClientsPatienceShowsNothing(Cluster cluster) {
+    void aDelayWithinTheClientsPatienceShowsNothing(RunningCluster cluster) {
         TrialResult result = Trial.of(Stacks.of(cluster, "patient", "raw_exec", false))
                 .request("patient-web GET /")
                 .requestTimeout(Duration.ofSeconds(10))

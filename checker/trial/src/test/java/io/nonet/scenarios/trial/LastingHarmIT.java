@@ -1,6 +1,6 @@
 package io.nonet.scenarios.trial;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import static io.nonet.scenarios.trial.Disturbance.LOST_CLIENT;
 import static io.nonet.scenarios.trial.Disturbance.ROLLING_UPDATE;
 import static io.nonet.scenarios.trial.RealServers.failures;
@@ -49,7 +49,7 @@ class LastingHarmIT {
 
     /** Whether a task can escape from its cgroup depends on the host, so the test starts the process that has escaped. */
     @Test
-    void aProcessThatOutlivesItsAllocationIsLeftOver(Cluster cluster) {
+    void aProcessThatOutlivesItsAllocationIsLeftOver(RunningCluster cluster) {
         TrialResult result = Trial.of(job("daemon", 2).file())
                 .against(ROLLING_UPDATE)
                 .check(moment -> {
@@ -69,8 +69,8 @@ class LastingHarmIT {
         assertThat(result.disturbances().get(0).leftOver()).hasSize(1);
     }
 
-    private static void detach(Cluster cluster, Allocation allocation) {
-        RunningCluster.of(cluster).machines().of(allocation.nodeName())
+    private static void detach(RunningCluster cluster, Allocation allocation) {
+        cluster.machines().of(allocation.nodeName())
                 .run(
                         Polling.SOON,
                         "cannot start a process",

@@ -1,5 +1,6 @@
 package io.nonet.scenarios.trial;
 
+import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cluster.Cluster;
@@ -60,7 +61,7 @@ class MeshIT {
     }
 
     @Test
-    void gatewaysCarryRequests(Cluster cluster, @TempDir Path folder) throws IOException {
+    void gatewaysCarryRequests(RunningCluster cluster, @TempDir Path folder) throws IOException {
         // In the order of their names, Consul would refuse the first.
         MeshNeeds needs = ALLOWED.withEntry(Files.writeString(folder.resolve("a.hcl"), """
                 Kind = "service-intentions"
@@ -73,7 +74,7 @@ class MeshIT {
         TrialResult result = Trial.of(
                         mesh(needs, text -> text),
                         ShippedJobFiles.read("gateways"),
-                        KnownGoodJob.of(Driver.RAW_EXEC).prepare(cluster))
+                        KnownGoodJob.of(Driver.RAW_EXEC).prepare(cluster, cluster.machines()))
                 .request("entrance GET /open")
                 .against(Disturbance.LOST_NOMAD_LEADER)
                 .run(cluster);

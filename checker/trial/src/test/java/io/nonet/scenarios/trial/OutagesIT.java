@@ -1,9 +1,10 @@
 package io.nonet.scenarios.trial;
 
+import io.nonet.observe.Finding;
+import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.consul.KeyValue;
-import io.nonet.cluster.Cluster;
 import io.nonet.junit.NonetTest;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
@@ -21,8 +22,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("trial")
 class OutagesIT {
     @Test
-    void aSpreadJobSurvivesTheLossOfMachines(Cluster cluster) {
-        JobFile sound = KnownGoodJob.of(Driver.RAW_EXEC).prepare(cluster);
+    void aSpreadJobSurvivesTheLossOfMachines(RunningCluster cluster) {
+        JobFile sound = KnownGoodJob.of(Driver.RAW_EXEC).prepare(cluster, cluster.machines());
         JobFile spread = new JobFile(sound.name(), sound.hcl().replace("count = 2", "count = 3"));
         TrialResult result = Trial.of(spread)
                 .against(
@@ -39,7 +40,7 @@ class OutagesIT {
     }
 
     @Test
-    void templatesFollowAKeyAndGiveConsulUp(Cluster cluster) {
+    void templatesFollowAKeyAndGiveConsulUp(RunningCluster cluster) {
         TrialResult result = Trial.of(
                         Stacks.of(cluster, "shop", "raw_exec", true).get(0))
                 .against(Disturbance.CHANGED_KEY, Disturbance.LOST_CONSUL)
@@ -61,7 +62,7 @@ class OutagesIT {
         "TRAEFIK_FAST, bridge, https://shop.example/health",
         "FABIO, raw_exec, http://shop.example/shop/health"
     })
-    void requestsGoThroughTheBalancerByTheTags(Balancer balancer, String kind, String url, Cluster cluster) {
+    void requestsGoThroughTheBalancerByTheTags(Balancer balancer, String kind, String url, RunningCluster cluster) {
         TrialResult result = Trial.of(Stacks.of(cluster, "shop", kind, true))
                 .service("shop-web")
                 .through(balancer)
@@ -76,7 +77,7 @@ class OutagesIT {
     }
 
     @Test
-    void aRouteWithALoginDoesNotEndTheTrial(Cluster cluster) {
+    void aRouteWithALoginDoesNotEndTheTrial(RunningCluster cluster) {
         TrialResult result = Trial.of(Stream.concat(
                                 Stacks.of(cluster, "shop", "raw_exec", true).stream(),
                                 Stacks.of(cluster, "admin", "raw_exec", true).stream()
@@ -90,13 +91,13 @@ class OutagesIT {
         assertThat(result.findings("dependency"))
                 .as(result.reason())
                 .singleElement()
-                .matches(finding -> finding.kind().equals(JobTried.Finding.NOTE));
+                .matches(finding -> finding.kind().equals(Finding.NOTE));
         assertThat(result.warnings()).anyMatch(warning -> warning.matches(".*admin-web.*401.*"));
         assertThat(result.reason()).as("what was not done").contains("admin-web was not asked through traefik");
     }
 
     @Test
-    void aCheckThatNeedsTheOldValueIsNoVerdict(Cluster cluster) {
+    void aCheckThatNeedsTheOldValueIsNoVerdict(RunningCluster cluster) {
         cluster.consul().kv().put("stack/level", "1");
         TrialResult result = Trial.of(Stacks.of(cluster, "shop", "bridge", true).get(0))
                 .check(moment -> assertThat(

@@ -1,5 +1,6 @@
 package io.nonet.scenarios.trial;
 
+import io.nonet.cluster.internal.running.RunningCluster;
 import static io.nonet.scenarios.trial.AdviceProof.prove;
 import static io.nonet.scenarios.trial.MistakenJob.FORMS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -28,12 +29,12 @@ class RestartsIT {
             NonetExtension.builder().topology(SmallTopology.WITH_TWO_CLIENTS).build();
 
     @Test
-    void aTaskThatHangsIsRestartedByACheckRestart(Cluster cluster) {
+    void aTaskThatHangsIsRestartedByACheckRestart(RunningCluster cluster) {
         prove(cluster, Mistake.NO_CHECK_RESTART.in(FORMS.subList(0, 2)), trial -> trial.against(Disturbance.HUNG_TASK));
     }
 
     @Test
-    void aTaskThatKeepsFailingIsNotGivenUp(Cluster cluster) {
+    void aTaskThatKeepsFailingIsNotGivenUp(RunningCluster cluster) {
         prove(
                 cluster,
                 Stream.concat(

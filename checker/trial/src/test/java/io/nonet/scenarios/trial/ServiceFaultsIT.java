@@ -1,6 +1,6 @@
 package io.nonet.scenarios.trial;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,7 +14,6 @@ import io.nonet.chaos.ServiceFault;
 import io.nonet.chaos.VacuousFaultException;
 import io.nonet.chaos.link.Effect;
 import io.nonet.chaos.link.internal.ServiceCatalog;
-import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.junit.NonetTest;
 import io.nonet.scenarios.workload.JobFile;
@@ -31,7 +30,7 @@ import org.junit.jupiter.api.Test;
 /** Faults of services and tasks, seen by other calls than those of their proofs. */
 @NonetTest(config = "/topologies/two-sites.yaml")
 @Tag("trial")
-record ServiceFaultsIT(Cluster cluster) {
+record ServiceFaultsIT(RunningCluster cluster) {
     @Test
     void aCutHitsOnlyItsCallerFollowsInstancesAndLeavesNothing() {
         List<RunningJob> jobs = start();
@@ -108,7 +107,7 @@ record ServiceFaultsIT(Cluster cluster) {
     @Test
     void aCutHitsAConnectionThatWasOpenBefore() {
         start();
-        String db = new ServiceCatalog(cluster).instances("shop-db").get(0).replace(':', '/');
+        String db = new ServiceCatalog(cluster, cluster.machines(), cluster.systems()).instances("shop-db").get(0).replace(':', '/');
         RunningJob job = script(
                 "exec 3<>/dev/tcp/" + db
                         + "; while sleep 0.2; do echo -e 'GET / HTTP/1.1\\\\nHost: a\\\\n' >&3; timeout 1 grep -q 200 <&3 && echo good || echo bad; done");
@@ -178,7 +177,7 @@ record ServiceFaultsIT(Cluster cluster) {
 
     /** Of each instance, to each client. */
     private List<String> answers(String service) {
-        return new ServiceCatalog(cluster)
+        return new ServiceCatalog(cluster, cluster.machines(), cluster.systems())
                 .instances(service).stream()
                         .flatMap(instance -> onClients("curl -s -m 5 " + instance).stream())
                         .toList();
@@ -187,7 +186,7 @@ record ServiceFaultsIT(Cluster cluster) {
     private List<String> onClients(String script) {
         return Parallel.map(
                 cluster.topology().nomadClients(),
-                client -> RunningCluster.of(cluster).machines().of(client)
+                client -> cluster.machines().of(client)
                         .exec(Polling.SOON, List.of("sh", "-c", script))
                         .stdout());
     }

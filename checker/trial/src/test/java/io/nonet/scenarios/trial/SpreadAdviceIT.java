@@ -1,9 +1,9 @@
 package io.nonet.scenarios.trial;
 
+import io.nonet.cluster.internal.running.RunningCluster;
 import static io.nonet.scenarios.trial.AdviceProof.prove;
 import static io.nonet.scenarios.trial.MistakenJob.OF_SERVICE_JOBS;
 
-import io.nonet.cluster.Cluster;
 import io.nonet.junit.NonetTest;
 import io.nonet.scenarios.trial.MistakenJob.Mistake;
 import io.nonet.scenarios.workload.JobFile;
@@ -37,7 +37,7 @@ class SpreadAdviceIT {
             """);
 
     @Test
-    void anInstanceOnAnotherClientGoesOn(Cluster cluster) {
+    void anInstanceOnAnotherClientGoesOn(RunningCluster cluster) {
         prove(cluster, Mistake.DRAWN_TO_ONE_CLIENT.in(OF_SERVICE_JOBS), trial -> {
             RunningJob neighbour = RunningJob.run(cluster, NEIGHBOUR);
             Polling.await("the neighbour runs", Polling.SOON)
@@ -47,7 +47,7 @@ class SpreadAdviceIT {
     }
 
     @Test
-    void anInstanceInAnotherDatacenterGoesOn(Cluster cluster) {
+    void anInstanceInAnotherDatacenterGoesOn(RunningCluster cluster) {
         prove(
                 cluster,
                 Mistake.DRAWN_TO_ONE_DATACENTER.in(OF_SERVICE_JOBS),

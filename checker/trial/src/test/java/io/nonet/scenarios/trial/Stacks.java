@@ -1,6 +1,6 @@
 package io.nonet.scenarios.trial;
 
-import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.jobs.internal.parse.ShippedJobFiles;
 import io.nonet.topology.Driver;
@@ -16,9 +16,9 @@ final class Stacks {
      *
      * @param kind {@code raw_exec}, {@code docker}, or {@code bridge}, whose services Nomad lists
      */
-    static List<JobFile> of(Cluster cluster, String name, String kind, boolean isCareful) {
+    static List<JobFile> of(RunningCluster cluster, String name, String kind, boolean isCareful) {
         if (kind.equals("docker")) {
-            var unused = KnownGoodJob.of(Driver.DOCKER).prepare(cluster);
+            var unused = KnownGoodJob.of(Driver.DOCKER).prepare(cluster, cluster.machines());
         }
         JobFile file = ShippedJobFiles.read("stack")
                 .withVariable("name", name)

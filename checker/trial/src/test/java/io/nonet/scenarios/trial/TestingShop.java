@@ -10,7 +10,7 @@ import java.net.Socket;
 import java.util.Optional;
 
 /** Writes job files with one group, whose task is a small web server. Each method changes the job and returns it. */
-final class TestingShop {
+public final class TestingShop {
     /**
      * {@code /health} always succeeds. Other paths fail during the warm-up. {@code /write} appends to a file, {@code /read} tells its size,
      * and {@code /backend} connects to the next of the addresses that the server read at its start. It reads only from a connection that has

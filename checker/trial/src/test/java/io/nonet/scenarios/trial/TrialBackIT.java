@@ -1,6 +1,6 @@
 package io.nonet.scenarios.trial;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import static io.nonet.scenarios.trial.Disturbance.DRAINED_CLIENT;
 import static io.nonet.scenarios.trial.Disturbance.KILLED_TASK;
 import static io.nonet.scenarios.trial.Disturbance.LOST_CLIENT;
@@ -11,8 +11,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nonet.cluster.Cluster;
 import io.nonet.junit.NonetExtension;
 import io.nonet.observe.Observation.JobTried;
-import io.nonet.observe.Observation.JobTried.Advice;
-import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Advice;
+import io.nonet.observe.Finding;
 import io.nonet.observe.Verdict;
 import io.nonet.scenarios.SmallTopology;
 import io.nonet.scenarios.trial.JobCheck.Phase;
@@ -128,12 +128,12 @@ class TrialBackIT {
     }
 
     @Test
-    void aClusterThatFailsIsNotTheJobsFault(Cluster cluster) {
+    void aClusterThatFailsIsNotTheJobsFault(RunningCluster cluster) {
         TrialResult result = Trial.of(job("web", 2).file())
                 .against(ROLLING_UPDATE)
                 .check(moment -> {
                     if (moment.phase() == Phase.DURING) {
-                        RunningCluster.of(cluster).machines().all()
+                        cluster.machines().all()
                                 .getFirst()
                                 .network()
                                 .get()

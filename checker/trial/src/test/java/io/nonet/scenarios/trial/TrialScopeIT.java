@@ -1,6 +1,6 @@
 package io.nonet.scenarios.trial;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import static io.nonet.scenarios.trial.Disturbance.CHANGED_KEY;
 import static io.nonet.scenarios.trial.Disturbance.KILLED_TASK;
 import static io.nonet.scenarios.trial.Disturbance.LOST_CONSUL;
@@ -114,13 +114,13 @@ class TrialScopeIT {
     }
 
     @Test
-    void aFaultThatEndsBeforeItsTimeShowsNothing(Cluster cluster) {
+    void aFaultThatEndsBeforeItsTimeShowsNothing(RunningCluster cluster) {
         TrialResult result = Trial.of(job("web", 2).file())
                 .against(Disturbance.LOST_CONSUL_AGENT)
                 .check(moment -> cluster.topology()
                         .nomadClients()
                         .forEach(
-                                client -> RunningCluster.of(cluster).machines().of(client).services().start(Service.CONSUL)))
+                                client -> cluster.machines().of(client).services().start(Service.CONSUL)))
                 .run(cluster);
 
         assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.INCONCLUSIVE);
@@ -128,9 +128,9 @@ class TrialScopeIT {
     }
 
     @Test
-    void aCleanUpThatFailsLeavesTheVerdictAsItIs(Cluster cluster) {
+    void aCleanUpThatFailsLeavesTheVerdictAsItIs(RunningCluster cluster) {
         JobFile file = job("web", 2).file();
-        Machine client = RunningCluster.of(cluster).machines().of(cluster.topology().nomadClients().get(0));
+        Machine client = cluster.machines().of(cluster.topology().nomadClients().get(0));
         // The short timers cannot be removed while their file is a mount point.
         String timers = "/etc/nomad.d/short-timers.hcl";
         try {
@@ -149,7 +149,7 @@ class TrialScopeIT {
         } finally {
             client.exec(Polling.SOON, List.of("sh", "-c", "umount $0; rm -f $0", timers));
             client.services().restart(Service.NOMAD);
-            RunningCluster.of(cluster).readiness().check().recover(Polling.READY_AGAIN);
+            cluster.readiness().check().recover(Polling.READY_AGAIN);
         }
     }
 

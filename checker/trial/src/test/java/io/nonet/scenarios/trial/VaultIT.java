@@ -1,6 +1,6 @@
 package io.nonet.scenarios.trial;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.jobs.internal.prepare.JobPreparation;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -115,7 +115,7 @@ class VaultIT {
     }
 
     @Test
-    void namesWhatATemplateWouldWaitFor(Cluster cluster) {
+    void namesWhatATemplateWouldWaitFor(RunningCluster cluster) {
         assertThatThrownBy(() ->
                         new JobPreparation(cluster).prepare(secretive(VaultNeeds.NONE.withSecret("kv/shop/db", "user", "shop"))))
                 .isInstanceOf(JobFileException.class)
@@ -131,7 +131,7 @@ class VaultIT {
     }
 
     @Test
-    void aTaskWithARoleGetsACertificateAndNoOtherSecret(Cluster cluster) {
+    void aTaskWithARoleGetsACertificateAndNoOtherSecret(RunningCluster cluster) {
         JobFile file = new JobFile("reader.nomad", """
                 job "reader" {
                   type = "batch"
@@ -169,14 +169,14 @@ class VaultIT {
         new JobPreparation(cluster).prepare(secretive(file.needs().vault()));
         assertThat(cluster.vault().client().read("old/secretive")).isPresent();
 
-        RunningCluster.of(cluster).clusterVault().reset();
+        cluster.clusterVault().reset();
         assertThat(cluster.vault().client().mounts()).containsOnlyKeys("sys", "identity", "cubbyhole");
         assertThat(cluster.vault().client().policy("reader")).isEmpty();
     }
 
     @Test
-    void comesBackFromFaultsWithItsData(Cluster cluster) {
-        String node = RunningCluster.of(cluster).machines().ofVault().node().name();
+    void comesBackFromFaultsWithItsData(RunningCluster cluster) {
+        String node = cluster.machines().ofVault().node().name();
         cluster.vault().client().write("cubbyhole/kept", Map.of("a", "b"));
         for (Fault fault :
                 List.of(NetworkFault.drop(Partition.isolate(cluster.topology(), node)), new MachineFault(node))) {
@@ -188,14 +188,14 @@ class VaultIT {
         }
         cluster.vault().client().write("sys/seal", Map.of());
 
-        assertThat(RunningCluster.of(cluster).readiness().check().problems()).anyMatch(problem -> problem.contains("sealed"));
+        assertThat(cluster.readiness().check().problems()).anyMatch(problem -> problem.contains("sealed"));
         assertThat(Chaos.on(cluster).healAll().leftovers()).hasSize(1);
         assertThat(cluster.vault().client().read("cubbyhole/kept")).isPresent();
     }
 
     /** An engine and a policy stand for those that Vault 2.0 starts with. */
     @Test
-    void aResetKeepsWhatVaultHadAtItsStart(Cluster cluster) {
+    void aResetKeepsWhatVaultHadAtItsStart(RunningCluster cluster) {
         VaultClient vault = cluster.vault().client();
         JsonNode start = vault.read("cubbyhole/nonet/at-start").orElseThrow();
         try {
@@ -205,7 +205,7 @@ class VaultIT {
             vault.write("sys/mounts/later", Map.of("type", "kv"));
             vault.putPolicy("later", "# Nothing.");
 
-            RunningCluster.of(cluster).clusterVault().reset();
+            cluster.clusterVault().reset();
 
             assertThat(vault.mounts()).containsKey("built-in").doesNotContainKey("later");
             assertThat(vault.list("sys/policies/acl")).contains("built-in").doesNotContain("later");
@@ -215,7 +215,7 @@ class VaultIT {
     }
 
     @Test
-    void aPolicyForWorkloadIdentitiesHoldsWithoutThem(Cluster cluster) {
+    void aPolicyForWorkloadIdentitiesHoldsWithoutThem(RunningCluster cluster) {
         String rules = """
                 path "kv/data/shop/db" { capabilities = ["read"] }
                 path "old/{{identity.entity.aliases.auth_jwt_1a2b3c4d.metadata.%s}}" { capabilities = ["read"] }""";

@@ -1,11 +1,12 @@
 package io.nonet.trial.testing;
 
+import io.nonet.observe.Subject;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.observe.Diagnosis;
 import io.nonet.observe.Observation.JobTried;
-import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.Advice;
 import io.nonet.observe.Observation.JobTried.Details;
 import io.nonet.observe.Verdict;
 import io.nonet.scenarios.trial.TrialResult;
@@ -101,7 +102,7 @@ public final class TestingTrials {
                 Optional.empty());
         return new Diagnosis.Problem(
                 Diagnosis.Severity.DOES_NOT_START,
-                JobTried.Subject.ofJob(job.name()),
+                Subject.ofJob(job.name()),
                 job.name(),
                 "does not start",
                 List.of(seen),

@@ -16,7 +16,7 @@ import io.nonet.cli.TestingTerminal;
 import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.jobs.internal.settings.Settings;
+import io.nonet.cli.internal.settings.Settings;
 import io.nonet.observe.Verdict;
 import io.nonet.pipeline.internal.Pipeline;
 import io.nonet.pipeline.internal.Pipeline.Mending;

@@ -1,5 +1,6 @@
 package io.nonet.cli.internal.trial;
 
+import io.nonet.observe.Subject;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -8,11 +9,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.cli.ReleasedJson;
 import io.nonet.cluster.internal.RunRecord;
 import io.nonet.jobs.internal.model.Origin;
-import io.nonet.jobs.internal.settings.Settings;
+import io.nonet.cli.internal.settings.Settings;
 import io.nonet.observe.Observation.JobTried;
-import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.Advice;
 import io.nonet.observe.Observation.JobTried.Details;
-import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Finding;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.RunFileReader;
 import io.nonet.reports.RunIndex;
@@ -265,7 +266,7 @@ class TryOutputTest {
 
     @Test
     void aSingleInstanceThatLosesDataIsOfferedTheFixAndTheCacheWithItsDowntimeAccepted() {
-        var service = new JobTried.Subject("web", Optional.of("g"), Optional.empty(), Optional.of("redis"));
+        var service = new Subject("web", Optional.of("g"), Optional.empty(), Optional.of("redis"));
         Finding lost = new Finding(
                 FindingType.WRITES_LOST.id(),
                 Finding.FAILURE,

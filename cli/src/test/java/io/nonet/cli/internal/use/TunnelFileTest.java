@@ -2,7 +2,6 @@ package io.nonet.cli.internal.use;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.cli.Main;
 import io.nonet.cli.internal.use.HoldTunnelsCommand.TunnelFile;
 import java.net.URI;
 import java.nio.file.Files;
@@ -81,10 +80,5 @@ class TunnelFileTest {
                         Optional.of(URI.create("https://127.0.0.1:40001")),
                         Optional.of(URI.create("https://127.0.0.1:40002")),
                         Optional.empty()));
-    }
-
-    @Test
-    void mainClassIsRight() {
-        assertThat(HoldTunnelsCommand.MAIN_CLASS).isEqualTo(Main.class.getName());
     }
 }

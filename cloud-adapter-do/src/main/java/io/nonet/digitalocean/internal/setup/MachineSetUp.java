@@ -1,5 +1,6 @@
 package io.nonet.digitalocean.internal.setup;
 
+import io.nonet.digitalocean.internal.ssh.SshTransport;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.internal.Json;
 import io.nonet.cluster.EnvironmentUnusableException;
@@ -80,7 +81,7 @@ public record MachineSetUp(Programs programs) {
     /** The files that only droplets have, not the machine image's containers. */
     static List<MachineFile> dropletFiles(Role role, String address) {
         List<MachineFile> files = new ArrayList<>();
-        files.add(new MachineFile("/etc/nonet/environment", SshMachine.ENVIRONMENT + "\n", PLAIN));
+        files.add(new MachineFile("/etc/nonet/environment", SshTransport.ENVIRONMENT + "\n", PLAIN));
         files.add(new MachineFile("/usr/local/lib/nonet/droplet", text("droplet"), EXECUTABLE));
         files.add(new MachineFile("/etc/systemd/system/nonet.service", text("nonet.service"), PLAIN));
         if (role == Role.NOMAD_CLIENT) {

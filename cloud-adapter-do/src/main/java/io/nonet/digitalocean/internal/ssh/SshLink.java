@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.internal.HostSpeed;
-import io.nonet.cluster.internal.ShellWord;
 import io.nonet.cluster.internal.TimeoutRetry;
 import io.nonet.digitalocean.internal.ssh.SshAccess.SshAddress;
 import io.nonet.stream.internal.Latency;
@@ -24,7 +23,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -164,11 +162,5 @@ public final class SshLink {
     @Override
     public String toString() {
         return transport.toString();
-    }
-
-    /** The line with which a shell runs a command in the machine's environment; all words are quoted. */
-    static String shellLine(List<String> words) {
-        return SshMachine.ENVIRONMENT + "; exec "
-                + words.stream().map(ShellWord::quoted).collect(Collectors.joining(" "));
     }
 }

@@ -51,16 +51,6 @@ import org.slf4j.LoggerFactory;
 public record SshMachine(
         Topology topology, NodeSpec node, String address, SshLink link, Power power, Optional<Installer> installer)
         implements Machine {
-    /** The shell command that sets the environment variables of the machine image, which a bare machine lacks. */
-    public static final String ENVIRONMENT = "export PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
-            + " CONSUL_HTTP_ADDR=https://127.0.0.1:8501"
-            + " CONSUL_CACERT=/etc/nonet/tls/ca.pem"
-            + " CONSUL_CLIENT_CERT=/etc/nonet/tls/node.pem"
-            + " CONSUL_CLIENT_KEY=/etc/nonet/tls/node-key.pem"
-            + " NOMAD_ADDR=https://127.0.0.1:4646"
-            + " NOMAD_CACERT=/etc/nonet/tls/ca.pem"
-            + " NOMAD_CLIENT_CERT=/etc/nonet/tls/node.pem"
-            + " NOMAD_CLIENT_KEY=/etc/nonet/tls/node-key.pem";
 
     private static final Logger LOG = LoggerFactory.getLogger(SshMachine.class);
     private static final Duration CONNECT_LIMIT = Duration.ofSeconds(10);
@@ -274,7 +264,7 @@ public record SshMachine(
             arguments.addAll(List.of("-o", option));
         }
         arguments.add(SshAccess.USER + "@" + host);
-        arguments.add(SshLink.shellLine(command));
+        arguments.add(SshTransport.shellLine(command));
         return List.copyOf(arguments);
     }
 

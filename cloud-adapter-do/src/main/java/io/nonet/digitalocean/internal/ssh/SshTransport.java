@@ -1,5 +1,7 @@
 package io.nonet.digitalocean.internal.ssh;
 
+import java.util.stream.Collectors;
+import io.nonet.cluster.internal.ShellWord;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.nonet.digitalocean.internal.ssh.SshAccess.SshAddress;
@@ -16,7 +18,19 @@ import org.apache.sshd.client.channel.ChannelExec;
 import org.apache.sshd.client.session.ClientSession;
 
 /** Carries Nonet's commands and tunnels to a droplet over SSH. They outlive a session, which a router on the way may end at any time. */
-record SshTransport(SshAccess access, SshAddress address) implements Transport {
+public record SshTransport(SshAccess access, SshAddress address) implements Transport {
+    /** The shell command that sets the environment variables of the machine image, which a bare machine lacks. */
+    public static final String ENVIRONMENT = "export PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
+            + " CONSUL_HTTP_ADDR=https://127.0.0.1:8501"
+            + " CONSUL_CACERT=/etc/nonet/tls/ca.pem"
+            + " CONSUL_CLIENT_CERT=/etc/nonet/tls/node.pem"
+            + " CONSUL_CLIENT_KEY=/etc/nonet/tls/node-key.pem"
+            + " NOMAD_ADDR=https://127.0.0.1:4646"
+            + " NOMAD_CACERT=/etc/nonet/tls/ca.pem"
+            + " NOMAD_CLIENT_CERT=/etc/nonet/tls/node.pem"
+            + " NOMAD_CLIENT_KEY=/etc/nonet/tls/node-key.pem";
+
+
     @Override
     public Session open(List<String> arguments, Duration limit) throws IOException {
         List<String> command = new ArrayList<>(COMMAND);
@@ -28,7 +42,7 @@ record SshTransport(SshAccess access, SshAddress address) implements Transport {
         var _ = answered.orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS)
                 .exceptionally(late -> ssh.close(true).isClosed());
         try {
-            ChannelExec channel = ssh.createExecChannel(SshLink.shellLine(command));
+            ChannelExec channel = ssh.createExecChannel(shellLine(command));
             channel.setErr(errors);
             channel.open().verify(limit);
             return Session.begin(channel.getInvertedOut(), channel.getInvertedIn(), () -> ssh.close(true));
@@ -52,5 +66,11 @@ record SshTransport(SshAccess access, SshAddress address) implements Transport {
     @Override
     public String toString() {
         return address.toString();
+    }
+
+    /** The line with which a shell runs a command in the machine's environment; all words are quoted. */
+    static String shellLine(List<String> words) {
+        return SshTransport.ENVIRONMENT + "; exec "
+                + words.stream().map(ShellWord::quoted).collect(Collectors.joining(" "));
     }
 }

@@ -1,8 +1,8 @@
 package io.nonet.digitalocean.internal.setup;
 
+import io.nonet.digitalocean.internal.ssh.SshTransport;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.digitalocean.internal.ssh.SshMachine;
 import io.nonet.image.internal.ImageRecipe;
 import io.nonet.topology.Role;
 import io.nonet.topology.config.internal.MachineFile;
@@ -46,7 +46,7 @@ class SameMachineTest {
         List<String> expected = Arrays.stream(
                         environment.replace("\\", " ").strip().split("\\s+"))
                 .toList();
-        assertThat(SshMachine.ENVIRONMENT.split(" ")).contains(expected.toArray(new String[0]));
+        assertThat(SshTransport.ENVIRONMENT.split(" ")).contains(expected.toArray(new String[0]));
     }
 
     @Test

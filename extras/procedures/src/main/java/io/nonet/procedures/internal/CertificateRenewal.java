@@ -1,13 +1,15 @@
 package io.nonet.procedures.internal;
 
+import io.nonet.cluster.internal.running.Operations;
+import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Access;
 import io.nonet.cluster.internal.Machine;
-import io.nonet.cluster.internal.Procedure;
+import io.nonet.cluster.internal.running.Procedure;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.NodeNames;
-import io.nonet.cluster.internal.AgentSystem;
+import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.internal.UnfinishedOperation;
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cluster.internal.ProvisionedCluster;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.EnvironmentUnusableException;
@@ -41,15 +43,15 @@ import java.util.function.Predicate;
  * after an interrupt. The rules of {@link Operations} hold.
  */
 public final class CertificateRenewal {
-    private final Cluster cluster;
+    private final RunningCluster cluster;
     private final Procedure procedure;
 
-    private CertificateRenewal(Cluster cluster) {
+    private CertificateRenewal(RunningCluster cluster) {
         this.cluster = cluster;
-        this.procedure = RunningCluster.of(cluster).procedure();
+        this.procedure = cluster.procedure();
     }
 
-    public static CertificateRenewal on(Cluster cluster) {
+    public static CertificateRenewal on(RunningCluster cluster) {
         return new CertificateRenewal(cluster);
     }
 
@@ -61,7 +63,7 @@ public final class CertificateRenewal {
      * @throws TopologyException if the lifetime is under a second, or beyond the authority's
      */
     public void renew(List<NodeSpec> nodes, Optional<Duration> lifetime, Nomad how) {
-        Authority authority = authority(cluster);
+        Authority authority = authority(cluster, cluster.directory());
         lifetime.filter(time -> time.compareTo(rest(authority)) > 0).ifPresent(time -> {
             throw new TopologyException("lifetime", "at most the CA's", time.toString())
                     .saying(
@@ -74,7 +76,7 @@ public final class CertificateRenewal {
         if (how == Nomad.RELOAD) {
             arguments.add("--reload");
         }
-        RunningCluster.of(cluster).operations()
+        cluster.operations()
                 .run(
                         UnfinishedOperation.of("rotate certificates", names, arguments),
                         () -> requirePossible(nodes, how),
@@ -87,15 +89,15 @@ public final class CertificateRenewal {
             List<NodeSpec> restarted = nodes.stream()
                     .filter(node -> running(node).stream().anyMatch(system -> system.agent() == Agent.NOMAD))
                     .toList();
-            RunningCluster.of(cluster).operations().requireRestartable(RunningCluster.of(cluster).systems().nomad(), restarted);
+            cluster.operations().requireRestartable(cluster.systems().nomad(), restarted);
         }
     }
 
     private void giveAll(List<NodeSpec> nodes, Authority authority, Optional<Duration> lifetime, Nomad how) {
         // A certificate that is meant to expire may do so before the cluster is ready.
-        Runnable recover = lifetime.filter(time -> nodes.size() == 1).isPresent() ? () -> {} : RunningCluster.of(cluster).operations().recovery();
+        Runnable recover = lifetime.filter(time -> nodes.size() == 1).isPresent() ? () -> {} : cluster.operations().recovery();
         List<NodeSpec> inOrder =
-                new ArrayList<>(RunningCluster.of(cluster).systems().all().getLast().inRollingOrder(nodes));
+                new ArrayList<>(cluster.systems().all().getLast().inRollingOrder(nodes));
         nodes.stream().filter(node -> !inOrder.contains(node)).forEach(inOrder::add);
         for (NodeSpec node : inOrder) {
             give(node, authority, lifetime.orElse(rest(authority)), how);
@@ -118,7 +120,7 @@ public final class CertificateRenewal {
         List<NodeSpec> nodes = cluster.topology().nodes();
         List<String> subjects = new ArrayList<>(NodeNames.names(nodes));
         subjects.add("the authority");
-        RunningCluster.of(cluster).operations()
+        cluster.operations()
                 .run(
                         UnfinishedOperation.of("rotate ca", subjects, List.of()),
                         () -> requirePossible(nodes, Nomad.RESTART),
@@ -132,7 +134,7 @@ public final class CertificateRenewal {
     /** Creates an authority for the names and the subnet of this cluster. Nobody trusts it yet. */
     public Authority newAuthority(Duration lifetime) {
         // Only the provider knows the subnet of a cluster that this process has launched.
-        Topology placed = RunningCluster.of(cluster)
+        Topology placed = cluster
                 .provisioner()
                 .find(cluster.name())
                 .flatMap(ProvisionedCluster::topology)
@@ -143,35 +145,35 @@ public final class CertificateRenewal {
     /** Lets all nodes and the operator trust one more authority, and checks that each agent accepts a client of it. */
     public void trust(Authority next) {
         requireNoneFrozen(cluster.topology().nodes());
-        Access access = RunningCluster.of(cluster).directory().read();
+        Access access = cluster.directory().read();
         String both = access.caCertificatePem() + next.certificatePem();
-        RunningCluster.of(cluster).credentials().recordAccess(new Access(both, access.operator()));
+        cluster.credentials().recordAccess(new Access(both, access.operator()));
         MutualTls ofNext = MutualTls.client(next.issueToOperator(cluster.topology(), now(), rest(next)), both);
         giveAuthorities("add the new CA to ", both, "accepts the new CA", url -> answers(url, ofNext));
     }
 
     /** Gives all nodes and the operator certificates of an authority, and keeps its key for later ones. */
     public void signBy(Authority next) {
-        RunningCluster.of(cluster).directory().writeAuthority(next);
+        cluster.directory().writeAuthority(next);
         renew(cluster.topology().nodes(), Optional.empty(), Nomad.RESTART);
-        RunningCluster.of(cluster).credentials()
+        cluster.credentials()
                 .recordAccess(new Access(
-                        RunningCluster.of(cluster).directory().read().caCertificatePem(),
+                        cluster.directory().read().caCertificatePem(),
                         next.issueToOperator(cluster.topology(), now(), rest(next))));
     }
 
     /** Lets all nodes and the operator trust no other authority. */
     public void trustOnly(Authority next) {
         Access access = new Access(
-                next.certificatePem(), RunningCluster.of(cluster).directory().read().operator());
+                next.certificatePem(), cluster.directory().read().operator());
         MutualTls only = MutualTls.client(access.operator(), access.caCertificatePem());
         giveAuthorities("remove the old CA from ", next.certificatePem(), "answers", url -> answers(url, only));
-        RunningCluster.of(cluster).credentials().recordAccess(access);
+        cluster.credentials().recordAccess(access);
     }
 
     /** @throws EnvironmentUnusableException if its key was not kept */
-    static Authority authority(Cluster cluster) {
-        return RunningCluster.of(cluster).directory()
+    static Authority authority(Cluster cluster, ClusterDirectory directory) {
+        return directory
                 .readAuthority()
                 .orElseThrow(() -> new EnvironmentUnusableException(
                         "Cluster " + cluster.name() + " has no key of its CA: the Nonet that launched it kept none.",
@@ -179,12 +181,12 @@ public final class CertificateRenewal {
     }
 
     private void giveAuthorities(String verb, String pem, String what, Predicate<URI> works) {
-        Runnable recover = RunningCluster.of(cluster).operations().recovery();
+        Runnable recover = cluster.operations().recovery();
         for (NodeSpec node : cluster.topology().nodes()) {
             cluster.shell(node)
                     .asCommand(
                             verb + NodeFiles.CA_FILE,
-                            () -> RunningCluster.of(cluster).machines().of(node)
+                            () -> cluster.machines().of(node)
                                     .write(List.of(new MachineFile(NodeFiles.CA_FILE, pem, NodeFiles.PUBLIC))));
             for (AgentSystem system : running(node)) {
                 hangUp(node, system);
@@ -210,7 +212,7 @@ public final class CertificateRenewal {
     }
 
     private void give(NodeSpec node, Authority authority, Duration lifetime, Nomad how) {
-        Machine machine = RunningCluster.of(cluster).machines().of(node);
+        Machine machine = cluster.machines().of(node);
         Identity identity = authority.issue(cluster.topology(), node, machine.address(), now(), lifetime);
         cluster.shell(node)
                 .asCommand(
@@ -224,7 +226,7 @@ public final class CertificateRenewal {
         Collections.reverse(systems);
         for (AgentSystem system : systems) {
             if (system.agent() == Agent.NOMAD && how == Nomad.RESTART) {
-                RunningCluster.of(cluster).operations().requireRestartable(system, List.of(node));
+                cluster.operations().requireRestartable(system, List.of(node));
                 // Not AgentSystem.restart, which would wait in vain if the certificate has expired by then.
                 cluster.shell(node)
                         .asCommand(
@@ -238,7 +240,7 @@ public final class CertificateRenewal {
                     .formatted(NodeFiles.CERTIFICATE_FILE, NodeFiles.KEY_FILE, port.number());
             procedure.require(
                     system.agent().title() + " on " + node.name() + " shows its new certificate",
-                    () -> RunningCluster.of(cluster).machines().of(node)
+                    () -> cluster.machines().of(node)
                             .attempt(show)
                             .stdout()
                             .contains(identity.certificatePem().strip()));
@@ -251,7 +253,7 @@ public final class CertificateRenewal {
         Parallel.forEach(
                 nodes,
                 node -> running(node).stream()
-                        .filter(system -> RunningCluster.of(cluster).machines().of(node).services().isPaused(system.service()))
+                        .filter(system -> cluster.machines().of(node).services().isPaused(system.service()))
                         .forEach(system -> {
                             throw new EnvironmentUnusableException(
                                     system.agent().title() + " on " + node.name()
@@ -266,8 +268,8 @@ public final class CertificateRenewal {
     }
 
     private List<AgentSystem> running(NodeSpec node) {
-        Machine machine = RunningCluster.of(cluster).machines().of(node);
-        return RunningCluster.of(cluster).systems().all().stream()
+        Machine machine = cluster.machines().of(node);
+        return cluster.systems().all().stream()
                 .filter(system -> node.runs(system.agent())
                         && machine.isUp()
                         && machine.services().isRunning(system.service()))
@@ -276,7 +278,7 @@ public final class CertificateRenewal {
 
     private void restartIfRunning(NodeSpec node, String service) {
         if (Components.services(cluster.topology(), node).contains(service)
-                && RunningCluster.of(cluster).machines().of(node).isUp()) {
+                && cluster.machines().of(node).isUp()) {
             cluster.shell(node).run("sv -w 30 try-restart /etc/service/" + service);
         }
     }

@@ -1,10 +1,9 @@
 package io.nonet.procedures.internal;
 
-import io.nonet.cluster.internal.OperationCall;
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.operation.OperationCall;
 import io.nonet.topology.settings.internal.ConfigurationFiles;
 import io.nonet.cluster.internal.NamedNode;
-import io.nonet.cluster.internal.NodeResolver;
+import io.nonet.cluster.internal.running.NodeResolver;
 import io.nonet.support.internal.FileErrors;
 import io.nonet.cluster.internal.Words;
 import io.nonet.topology.Agent;
@@ -51,7 +50,7 @@ final class ConfigurationRollout {
     /** Returns the keys that a reload does not take. */
     List<String> apply(Optional<Agent> agent, List<String> words, boolean restarts) {
         return call.change(() -> {
-            List<NamedNode> named = new NodeResolver(call.cluster(), RunningCluster.of(call.cluster()).systems()::of).resolve(OperationCall.requireAny(words));
+            List<NamedNode> named = new NodeResolver(call.cluster(), call.cluster().directory(), call.cluster().procedure(), call.cluster().systems()::of).resolve(OperationCall.requireAny(words));
             List<NodeSpec> nodes =
                     named.stream().map(NamedNode::node).distinct().toList();
             Agent chosen = agent.orElseGet(() -> guess(named));

@@ -1,14 +1,14 @@
 package io.nonet.procedures.internal;
 
+import io.nonet.cluster.internal.running.Operations;
 import io.nonet.cluster.internal.Machine;
-import io.nonet.cluster.internal.Procedure;
+import io.nonet.cluster.internal.running.Procedure;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.NodeNames;
-import io.nonet.cluster.internal.Reachability;
-import io.nonet.cluster.internal.AgentSystem;
+import io.nonet.cluster.internal.running.Reachability;
+import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.internal.UnfinishedOperation;
-import io.nonet.cluster.internal.RunningCluster;
-import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.client.GossipKeyring;
 import io.nonet.client.Member;
 import io.nonet.topology.Agent;
@@ -27,19 +27,19 @@ import java.util.function.Consumer;
  * during these cannot come back. Each is safe to repeat, and so is the whole with another object.
  */
 public final class GossipRotation {
-    private final Cluster cluster;
+    private final RunningCluster cluster;
     private final AgentSystem system;
     private final Procedure procedure;
     private final String key = SecretsIssuer.newGossipKey();
 
-    private GossipRotation(Cluster cluster, AgentSystem system) {
+    private GossipRotation(RunningCluster cluster, AgentSystem system) {
         this.cluster = cluster;
         this.system = system;
-        this.procedure = RunningCluster.of(cluster).procedure();
+        this.procedure = cluster.procedure();
         cluster.timeline().keepSecret(List.of(key));
     }
 
-    public static GossipRotation on(Cluster cluster, AgentSystem system) {
+    public static GossipRotation on(RunningCluster cluster, AgentSystem system) {
         return new GossipRotation(cluster, system);
     }
 
@@ -48,7 +48,7 @@ public final class GossipRotation {
         NodeSpec leader = procedure.leader(system);
         // Gossip takes up to a minute to notice a partition.
         List<NodeSpec> reached = Reachability.from(
-                cluster,
+                cluster.machines(), cluster.outages(),
                 leader,
                 system.gossiping(),
                 system.agent() == Agent.CONSUL ? Port.CONSUL_SERF : Port.NOMAD_SERF);
@@ -69,7 +69,7 @@ public final class GossipRotation {
     public void requireAllMembers() {
         List<NodeSpec> away = away();
         if (!away.isEmpty()) {
-            RunningCluster.of(cluster).operations()
+            cluster.operations()
                     .refuse(
                             system.agent().title() + " is away on " + String.join(", ", NodeNames.names(away))
                                     + ", and cannot come back without the new key.",
@@ -81,7 +81,7 @@ public final class GossipRotation {
     /** All three steps, by the rules of {@link Operations}. It is refused while a member is {@link #away}. */
     public void run() {
         String agent = system.agent().label();
-        RunningCluster.of(cluster).operations()
+        cluster.operations()
                 .run(
                         UnfinishedOperation.of(
                                 "rotate gossip", List.of(system.agent().title()), List.of("--agent", agent)),
@@ -101,18 +101,18 @@ public final class GossipRotation {
     /** Lets them send with it. It also goes into their configuration, which counts if one loses its data. */
     public void use() {
         change("use", "NEW_KEY", keyring -> keyring.use(key));
-        if (RunningCluster.of(cluster).directory().readGossipKey(system.agent()).isPresent()) {
-            RunningCluster.of(cluster).directory().writeGossipKey(system.agent(), key);
+        if (cluster.directory().readGossipKey(system.agent()).isPresent()) {
+            cluster.directory().writeGossipKey(system.agent(), key);
         }
         String path = system.agent() == Agent.CONSUL ? NodeFiles.CONSUL : NodeFiles.NOMAD;
         procedure.step(
                 "set encrypt to NEW_KEY in " + path + " of each member",
                 () -> Parallel.forEach(
                         system.gossiping(),
-                        node -> RunningCluster.of(cluster).machines().find(node)
+                        node -> cluster.machines().find(node)
                                 .filter(Machine::isUp)
                                 .ifPresent(machine -> {
-                                    String text = RunningCluster.of(cluster).machines().of(node)
+                                    String text = cluster.machines().of(node)
                                             .sh("cat " + path)
                                             .replaceFirst("(\"encrypt\"\\s*:\\s*\")[^\"]*", "$1" + key);
                                     machine.write(List.of(new MachineFile(path, text, NodeFiles.SECRET)));
@@ -135,7 +135,7 @@ public final class GossipRotation {
 
     /** A change fails while a member that has died still counts as alive, so it is repeated. */
     private void change(String verb, String placeholder, Consumer<GossipKeyring> call) {
-        RunningCluster.of(cluster).operations().noteLastingChange("rotate gossip");
+        cluster.operations().noteLastingChange("rotate gossip");
         NodeSpec server = procedure.leader(system);
         String command = system.agent() == Agent.CONSUL
                 ? "consul keyring -" + verb + "=" + placeholder

@@ -1,11 +1,10 @@
 package io.nonet.procedures.internal;
 
-import io.nonet.cluster.internal.OperationCall;
-import io.nonet.cluster.internal.ClusterSnapshots;
-import io.nonet.cluster.internal.RunningCluster;
-import io.nonet.cluster.internal.AgentSystem;
+import io.nonet.cluster.internal.operation.OperationCall;
+import io.nonet.cluster.internal.snapshot.ClusterSnapshots;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.CertificateRotation;
-import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Snapshots;
 import io.nonet.cluster.internal.UnfinishedOperation;
 import io.nonet.cluster.internal.Words;
@@ -60,12 +59,12 @@ record Maintenance(OperationCall call) {
     }
 
     List<NodeSpec> rotateGossip(List<Agent> agents) {
-        Cluster cluster = cluster();
+        RunningCluster cluster = cluster();
         List<AgentSystem> systems = agents.isEmpty()
-                ? RunningCluster.of(cluster).systems().all()
+                ? cluster.systems().all()
                 : agents.stream()
                         .distinct()
-                        .map(agent -> RunningCluster.of(cluster).systems().of(agent))
+                        .map(agent -> cluster.systems().of(agent))
                         .toList();
         UnfinishedOperation whole = UnfinishedOperation.of(
                 "rotate gossip",
@@ -73,7 +72,7 @@ record Maintenance(OperationCall call) {
                 agents.size() == 1 ? List.of("--agent", agents.get(0).label()) : List.of());
         Set<NodeSpec> away = new LinkedHashSet<>();
         call.change(() -> {
-            RunningCluster.of(cluster).operations().asOne(whole, () -> {
+            cluster.operations().asOne(whole, () -> {
                 // Before the first key changes.
                 systems.stream()
                         .skip(1)
@@ -95,7 +94,7 @@ record Maintenance(OperationCall call) {
         result(system.agent().title() + " has a new gossip key.");
         // A fault may also have begun meanwhile.
         return call.isForced()
-                        || !RunningCluster.of(cluster()).directory().activeFaults().isEmpty()
+                        || !cluster().directory().activeFaults().isEmpty()
                 ? rotation.away()
                 : List.of();
     }
@@ -121,7 +120,7 @@ record Maintenance(OperationCall call) {
         });
     }
 
-    private Cluster cluster() {
+    private RunningCluster cluster() {
         return call.cluster();
     }
 

@@ -1,23 +1,22 @@
 package io.nonet.procedures.internal;
 
 import io.nonet.cluster.internal.Machine;
-import io.nonet.cluster.internal.Procedure;
-import io.nonet.cluster.internal.ConsulControl;
+import io.nonet.cluster.internal.running.Procedure;
+import io.nonet.cluster.internal.running.ConsulControl;
 import io.nonet.cluster.internal.Parallel;
-import io.nonet.cluster.internal.Operations;
-import io.nonet.cluster.internal.AgentSystem;
+import io.nonet.cluster.internal.running.Operations;
+import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.internal.UnfinishedOperation;
 import io.nonet.cluster.internal.NodeProvisioner;
-import io.nonet.cluster.internal.RunningCluster;
-import io.nonet.cluster.internal.AgentLogs;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.cluster.internal.evidence.AgentLogs;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.NodeChanges;
-import io.nonet.cluster.Cluster;
 import io.nonet.cluster.NodeChanges.Data;
 import io.nonet.cluster.NodeChanges.Address;
 import io.nonet.client.ClientException;
-import io.nonet.cluster.internal.Quorum.Absence;
+import io.nonet.cluster.internal.running.Quorum.Absence;
 import io.nonet.observe.Observation;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
@@ -37,17 +36,17 @@ import java.util.stream.Stream;
 
 /** Implements {@link NodeChanges}, within the rules of {@link Operations}. */
 public final class NodeChanger implements NodeChanges {
-    private final Cluster cluster;
+    private final RunningCluster cluster;
     private final Procedure procedure;
     private final Operations operations;
 
-    private NodeChanger(Cluster cluster) {
+    private NodeChanger(RunningCluster cluster) {
         this.cluster = cluster;
-        this.procedure = RunningCluster.of(cluster).procedure();
-        this.operations = RunningCluster.of(cluster).operations();
+        this.procedure = cluster.procedure();
+        this.operations = cluster.operations();
     }
 
-    public static NodeChanger on(Cluster cluster) {
+    public static NodeChanger on(RunningCluster cluster) {
         return new NodeChanger(cluster);
     }
 
@@ -55,7 +54,7 @@ public final class NodeChanger implements NodeChanges {
 @Override
 public NodeSpec add(Role role) {
         Topology topology = cluster.topology();
-        RunningCluster.of(cluster).currentTopology().require(role.runsNomad() ? Agent.NOMAD : Agent.CONSUL);
+        cluster.currentTopology().require(role.runsNomad() ? Agent.NOMAD : Agent.CONSUL);
         NodeSpec plain = new NodeSpec(role == Role.CONSUL_SERVER ? "consul-0" : role.label() + "-0", role);
         return add(topology.nodes(role).stream()
                 .filter(node -> node.roles().size() == 1)
@@ -75,7 +74,7 @@ public NodeSpec add(NodeSpec like) {
                 .flatMap(one -> one.subjects().stream())
                 .toList();
         Optional<NodeSpec> unfinished = topology.nodes().stream()
-                .filter(node -> (RunningCluster.of(cluster).machines().find(node).isEmpty() || begun.contains(node.name()))
+                .filter(node -> (cluster.machines().find(node).isEmpty() || begun.contains(node.name()))
                         && node.runs().equals(like.runs()))
                 .findFirst();
         if (unfinished.isPresent()) {
@@ -168,7 +167,7 @@ public void remove(NodeSpec node) {
         if (data == Data.NONE) {
             requireAnotherServer(List.of(node), "Keep its data, or use nonet node wipe to lose it on purpose.");
         } else {
-            var _ = RunningCluster.of(cluster).machines().of(node);
+            var _ = cluster.machines().of(node);
         }
         if (cluster.topology().vaultNode().equals(Optional.of(node))) {
             throw runsVault(node);
@@ -218,7 +217,7 @@ public void replace(NodeSpec node, Address address, Data data) {
     private void startWithOldDisk(NodeSpec node, Addresses addresses, Rewiring rewiring) {
         procedure.step("start " + node.name() + " with its old disk at " + addresses.of(node), () -> {
             Machine machine = provisioner().move(cluster.name(), node);
-            RunningCluster.of(cluster).machines().add(machine);
+            cluster.machines().add(machine);
             machine.write(rewiring.files(node, addresses));
             machine.powerOn();
         });
@@ -229,8 +228,8 @@ public void replace(NodeSpec node, Address address, Data data) {
 @Override
 public void wipe(List<NodeSpec> nodes) {
         List<Machine> machines =
-                nodes.stream().map(node -> RunningCluster.of(cluster).machines().of(node)).toList();
-        List<AgentSystem> emptied = RunningCluster.of(cluster).systems().all().stream()
+                nodes.stream().map(node -> cluster.machines().of(node)).toList();
+        List<AgentSystem> emptied = cluster.systems().all().stream()
                 .filter(system -> nodes.containsAll(system.servers()))
                 .toList();
         List<String> names = nodes.stream().map(NodeSpec::name).toList();
@@ -241,7 +240,7 @@ public void wipe(List<NodeSpec> nodes) {
     }
 
     private void wipe(List<NodeSpec> nodes, List<Machine> machines, List<AgentSystem> emptied) {
-        RunningCluster.of(cluster).clients().askServersOtherThan(nodes.get(0));
+        cluster.clients().askServersOtherThan(nodes.get(0));
         // A start without the agents ends all tasks and their mounts.
         procedure.step(
                 "restart " + names(nodes) + " without agents",
@@ -256,7 +255,7 @@ public void wipe(List<NodeSpec> nodes) {
                 }));
         for (NodeSpec node : nodes) {
             if (cluster.topology().clientDisks() && node.is(Role.NOMAD_CLIENT)) {
-                RunningCluster.of(cluster).machines().of(node).sh("/usr/local/lib/nonet/wait-for mount " + ClientDisk.FOLDER);
+                cluster.machines().of(node).sh("/usr/local/lib/nonet/wait-for mount " + ClientDisk.FOLDER);
             }
             cluster.shell(node)
                     .run("find "
@@ -276,28 +275,28 @@ public void wipe(List<NodeSpec> nodes) {
             procedure.await(
                     system.agent().title() + " has a leader",
                     () -> system.selfDeclaredLeader().isPresent());
-            if (RunningCluster.of(cluster).credentials().hasAcls(system.agent()) && system.agent() == Agent.CONSUL) {
+            if (cluster.credentials().hasAcls(system.agent()) && system.agent() == Agent.CONSUL) {
                 procedure.retryAsRepair("create the ACL tokens of Consul", system::restoreTokens);
-            } else if (RunningCluster.of(cluster).credentials().hasAcls(system.agent())) {
+            } else if (cluster.credentials().hasAcls(system.agent())) {
                 // No agent uses it, and without it nobody could look at the cluster.
                 procedure.retry("create the operator's token in Nomad", system::restoreTokens);
             }
             // They would take up to a minute to notice that the servers do not know them.
             system.agents().stream()
-                    .filter(node -> !nodes.contains(node) && RunningCluster.of(cluster).restarts().canRestart(system, node))
-                    .forEach(one -> RunningCluster.of(cluster).restarts().restartAsRepair(system, one));
+                    .filter(node -> !nodes.contains(node) && cluster.restarts().canRestart(system, node))
+                    .forEach(one -> cluster.restarts().restartAsRepair(system, one));
         }
         awaitAgents(nodes);
         nodes.forEach(node -> new NodeRemoval(cluster, node).rejoinNomad());
         if (cluster.topology().vault() && nodes.containsAll(cluster.topology().nomadServers())) {
-            RunningCluster.of(cluster).clusterVault().followNomad();
+            cluster.clusterVault().followNomad();
         }
     }
 
     private void depart(NodeSpec node, Address address, Data data) {
         NodeRemoval departure = new NodeRemoval(cluster, node);
 
-        RunningCluster.of(cluster).clients().askServersOtherThan(node);
+        cluster.clients().askServersOtherThan(node);
         if (data == Data.NONE) {
             departure.drain();
         }
@@ -305,12 +304,12 @@ public void wipe(List<NodeSpec> nodes) {
             departure.leave();
         }
         if (data == Data.NONE) {
-            AgentLogs.record(cluster, node);
+            AgentLogs.record(cluster, cluster.provisioner(), cluster.machines(), node);
         }
         departure.powerOff();
         if (data == Data.NONE) {
             departure.forget(address == Address.SAME);
-            RunningCluster.of(cluster).machines().remove(node);
+            cluster.machines().remove(node);
             procedure.step(
                     "remove the machine of " + node.name(), () -> provisioner().remove(cluster.name(), node));
         }
@@ -320,18 +319,18 @@ public void wipe(List<NodeSpec> nodes) {
         Topology topology = cluster.topology();
         if (topology.acl()
                 && topology.hasConsul()
-                && RunningCluster.of(cluster).systems().consul().selfDeclaredLeader().isPresent()) {
-            procedure.retry("create the ACL tokens of " + node.name(), new ConsulControl(cluster)::createMissingTokens);
+                && cluster.systems().consul().selfDeclaredLeader().isPresent()) {
+            procedure.retry("create the ACL tokens of " + node.name(), new ConsulControl(cluster, cluster.machines(), cluster.credentials())::createMissingTokens);
         }
         List<MachineFile> files = new ArrayList<>(rewiring.files(node, addresses));
         files.addAll(own);
-        if (!RunningCluster.of(cluster).directory().activeFaults().isEmpty()) {
+        if (!cluster.directory().activeFaults().isEmpty()) {
             // Else a client waits for all servers at its first start, also for one that is down.
             files.add(new MachineFile("/var/lib/nonet-booted", "", NodeFiles.PUBLIC));
         }
         procedure.step(
                 "start a new machine for " + node.name() + " at " + addresses.of(node),
-                () -> RunningCluster.of(cluster)
+                () -> cluster
                         .machines().add(provisioner().create(topology, node, addresses.of(node), files)));
         record(node, Optional.empty(), Observation.State.STARTING);
         awaitAgents(List.of(node));
@@ -343,7 +342,7 @@ public void wipe(List<NodeSpec> nodes) {
                 "the agents of " + names(nodes) + " answer",
                 () -> nodes.stream()
                         .flatMap(node -> agentsOf(node)
-                                .filter(agent -> !RunningCluster.of(cluster).systems().get(agent).answers(node))
+                                .filter(agent -> !cluster.systems().get(agent).answers(node))
                                 .map(agent -> agent.title() + " on " + node.name() + " does not"))
                         .findFirst());
         for (NodeSpec node : nodes) {
@@ -358,11 +357,11 @@ public void wipe(List<NodeSpec> nodes) {
     /** A client learns of servers with its heartbeats, and so never if all that it knows go between two of these. */
     private void tellClients() {
         String servers = cluster.topology().nomadServers().stream()
-                .flatMap(server -> RunningCluster.of(cluster).machines().find(server).stream())
+                .flatMap(server -> cluster.machines().find(server).stream())
                 .map(Machine::address)
                 .collect(Collectors.joining(" "));
         for (NodeSpec client : cluster.topology().nomadClients()) {
-            if (!client.is(Role.NOMAD_SERVER) && RunningCluster.of(cluster).systems().nomad().answers(client)) {
+            if (!client.is(Role.NOMAD_SERVER) && cluster.systems().nomad().answers(client)) {
                 procedure.repair("run nomad node config -update-servers " + servers + " on " + client.name(), () -> {
                     try {
                         cluster.nomad(client).agent().setServers(List.of(servers.split(" ", -1)));
@@ -377,7 +376,7 @@ public void wipe(List<NodeSpec> nodes) {
 
     /** The user's configuration files on a node, or else on another of its kind; none if no such machine is up. */
     private List<MachineFile> userFiles(NodeSpec like) {
-        return RunningCluster.of(cluster).machines().all().stream()
+        return cluster.machines().all().stream()
                 .filter(machine -> machine.node().runs().equals(like.runs()) && machine.isUp())
                 .min(Comparator.comparing(machine -> !machine.node().equals(like)))
                 .stream().flatMap(machine -> machine.attempt("ls /etc/consul.d/user-* /etc/nomad.d/user-*")
@@ -389,7 +388,7 @@ public void wipe(List<NodeSpec> nodes) {
     }
 
     private void requireAnotherServer(List<NodeSpec> nodes, String remedy) {
-        for (AgentSystem system : RunningCluster.of(cluster).systems().all()) {
+        for (AgentSystem system : cluster.systems().all()) {
             if (nodes.containsAll(system.servers())) {
                 String title = system.agent().title();
                 throw new TopologyException(names(system.servers()), "another " + title + " server", "none")
@@ -408,12 +407,12 @@ public void wipe(List<NodeSpec> nodes) {
     }
 
     private NodeProvisioner provisioner() {
-        return RunningCluster.of(cluster)
+        return cluster
                 .provisioner()
                 .nodes()
                 .orElseThrow(() -> new EnvironmentUnusableException(
                         "Clusters on "
-                                + RunningCluster.of(cluster).provisioner().place().name()
+                                + cluster.provisioner().place().name()
                                 + " cannot get new machines, or lose any.",
                         "Use a cluster on Docker. nonet node wipe works on all."));
     }

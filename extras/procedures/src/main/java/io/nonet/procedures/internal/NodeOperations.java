@@ -1,8 +1,7 @@
 package io.nonet.procedures.internal;
 
-import io.nonet.cluster.internal.OperationCall;
-import io.nonet.cluster.internal.RunningCluster;
-import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.operation.OperationCall;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cluster.NodeChanges;
 import io.nonet.cluster.internal.UnfinishedOperation;
 import io.nonet.cluster.internal.Words;
@@ -111,7 +110,7 @@ record NodeOperations(OperationCall call) {
                 command,
                 Stream.concat(names.stream(), done.stream()).toList(),
                 Stream.concat(names.stream(), options.stream()).toList());
-        RunningCluster.of(cluster()).operations()
+        cluster().operations()
                 .asOne(
                         whole,
                         () -> inOrder.forEach(node -> {
@@ -121,17 +120,17 @@ record NodeOperations(OperationCall call) {
     }
 
     private List<String> unfinishedNodes() {
-        return RunningCluster.of(cluster()).operations().unfinished().stream()
+        return cluster().operations().unfinished().stream()
                 .filter(operation -> operation.arguments().get(0).equals("node"))
                 .flatMap(operation -> operation.subjects().stream())
                 .toList();
     }
 
     private String withAddress(NodeSpec node) {
-        return node.name() + " at " + RunningCluster.of(cluster()).machines().of(node).address();
+        return node.name() + " at " + cluster().machines().of(node).address();
     }
 
-    private Cluster cluster() {
+    private RunningCluster cluster() {
         return call.cluster();
     }
 }

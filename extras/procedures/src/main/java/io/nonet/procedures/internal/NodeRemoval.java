@@ -1,13 +1,12 @@
 package io.nonet.procedures.internal;
 
 import io.nonet.cluster.internal.Machine;
-import io.nonet.cluster.internal.Procedure;
-import io.nonet.cluster.internal.Reachability;
-import io.nonet.cluster.internal.AgentSystem;
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.Procedure;
+import io.nonet.cluster.internal.running.Reachability;
+import io.nonet.cluster.internal.running.AgentSystem;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cluster.NodeShell;
 import io.nonet.cluster.Service;
-import io.nonet.cluster.Cluster;
 import io.nonet.client.Member;
 import io.nonet.client.MemberStatus;
 import io.nonet.client.RaftServer;
@@ -23,7 +22,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Takes a node out of Consul and Nomad by HashiCorp's documented procedure. Steps that need a leader are skipped while there is none. */
-record NodeRemoval(Cluster cluster, NodeSpec node) {
+record NodeRemoval(RunningCluster cluster, NodeSpec node) {
     /** Nomad has no command to leave. A server does so when it is interrupted, if it has this setting. */
     private static final String LEAVING = "/etc/nomad.d/zz-leave.json";
 
@@ -36,7 +35,7 @@ record NodeRemoval(Cluster cluster, NodeSpec node) {
     }
 
     private boolean isAt(String addressAndPort, NodeSpec server) {
-        return RunningCluster.of(cluster).machines().find(server)
+        return cluster.machines().find(server)
                 .filter(machine -> addressAndPort.startsWith(machine.address() + ":"))
                 .isPresent();
     }
@@ -46,8 +45,8 @@ record NodeRemoval(Cluster cluster, NodeSpec node) {
         if (!node.is(Role.NOMAD_CLIENT)) {
             return;
         }
-        AgentSystem nomad = RunningCluster.of(cluster).systems().nomad();
-        if (nomad.answers(node) && Reachability.hasLeader(cluster, nomad, node)) {
+        AgentSystem nomad = cluster.systems().nomad();
+        if (nomad.answers(node) && Reachability.hasLeader(cluster.directory(), cluster.machines(), cluster.outages(), nomad, node)) {
             nomad.selfDeclaredLeader()
                     .ifPresent(leader -> cluster.nomad(leader)
                             .nodes()
@@ -60,12 +59,12 @@ record NodeRemoval(Cluster cluster, NodeSpec node) {
     /** Lets those agents leave that can. The others then know at once that they are gone, and accept another address for the name. */
     void leave() {
         NodeShell shell = cluster.shell(node);
-        if (node.runs(Agent.NOMAD) && canLeave(RunningCluster.of(cluster).systems().nomad())) {
+        if (node.runs(Agent.NOMAD) && canLeave(cluster.systems().nomad())) {
             leaveNomad();
         }
-        if (cluster.topology().hasConsul() && canLeave(RunningCluster.of(cluster).systems().consul())) {
+        if (cluster.topology().hasConsul() && canLeave(cluster.systems().consul())) {
             shell.asCommand("consul leave", () -> {
-                RunningCluster.of(cluster).machines().of(node).sh("sv once /etc/service/consul");
+                cluster.machines().of(node).sh("sv once /etc/service/consul");
                 cluster.consul(node).withCallTimeout(Procedure.LIMIT).agent().leave();
             });
         }
@@ -75,15 +74,15 @@ record NodeRemoval(Cluster cluster, NodeSpec node) {
         NodeShell shell = cluster.shell(node);
         shell.run("echo '{\"leave_on_interrupt\": true}' >" + LEAVING);
         try {
-            RunningCluster.of(cluster).restarts().restartAnyway(RunningCluster.of(cluster).systems().nomad(), node);
+            cluster.restarts().restartAnyway(cluster.systems().nomad(), node);
         } finally {
-            RunningCluster.of(cluster).machines().of(node).sh("rm " + LEAVING);
+            cluster.machines().of(node).sh("rm " + LEAVING);
         }
         shell.attempt("sv once /etc/service/nomad && sv interrupt /etc/service/nomad");
-        RunningCluster.of(cluster).procedure()
+        cluster.procedure()
                 .await(
                         "Nomad on " + node.name() + " has left",
-                        () -> !RunningCluster.of(cluster).machines().of(node).services().isRunning(Service.NOMAD));
+                        () -> !cluster.machines().of(node).services().isRunning(Service.NOMAD));
     }
 
     /**
@@ -95,15 +94,15 @@ record NodeRemoval(Cluster cluster, NodeSpec node) {
         if (!node.is(Role.NOMAD_SERVER)) {
             return;
         }
-        AgentSystem nomad = RunningCluster.of(cluster).systems().nomad();
-        String address = RunningCluster.of(cluster).machines().of(node).address();
+        AgentSystem nomad = cluster.systems().nomad();
+        String address = cluster.machines().of(node).address();
         Supplier<Optional<String>> missing = () -> nomad.selfDeclaredLeader()
                 .filter(leader -> member(nomad, leader)
                         .filter(one -> one.isAlive() && one.address().equals(address))
                         .isPresent())
                 .filter(leader -> nomad.configuration(leader).servers().stream().noneMatch(peer -> isOf(peer, node)))
                 .map(leader -> "not in Raft");
-        if (RunningCluster.of(cluster).procedure()
+        if (cluster.procedure()
                         .lastProblem(TO_BE_ADDED, missing, () -> false)
                         .isPresent()
                 && canLeave(nomad)) {
@@ -111,25 +110,25 @@ record NodeRemoval(Cluster cluster, NodeSpec node) {
                 leaveNomad();
                 cluster.shell(node).run("sv up /etc/service/nomad");
             });
-            RunningCluster.of(cluster).procedure().await("Nomad on " + node.name() + " answers", () -> nomad.answers(node));
+            cluster.procedure().await("Nomad on " + node.name() + " answers", () -> nomad.answers(node));
         }
     }
 
     private boolean canLeave(AgentSystem system) {
         return system.gossiping().contains(node)
                 && !system.servers().equals(List.of(node))
-                && RunningCluster.of(cluster).restarts().canRestart(system, node)
-                && Reachability.hasLeader(cluster, system, node);
+                && cluster.restarts().canRestart(system, node)
+                && Reachability.hasLeader(cluster.directory(), cluster.machines(), cluster.outages(), system, node);
     }
 
     /** Does nothing if the machine is off or gone. */
     void powerOff() {
-        RunningCluster.of(cluster).machines().find(node).filter(Machine::isUp).ifPresent(machine -> {
-            RunningCluster.of(cluster).procedure().step("switch " + node.name() + " off", machine::powerOff);
+        cluster.machines().find(node).filter(Machine::isUp).ifPresent(machine -> {
+            cluster.procedure().step("switch " + node.name() + " off", machine::powerOff);
             cluster.timeline().record(new Observation.NodeState(node.name(), Optional.empty(), Observation.State.DOWN));
         });
         // The container of a machine whose power was cut still runs.
-        RunningCluster.of(cluster).machines().find(node).ifPresent(Machine::powerOff);
+        cluster.machines().find(node).ifPresent(Machine::powerOff);
     }
 
     /**
@@ -138,9 +137,9 @@ record NodeRemoval(Cluster cluster, NodeSpec node) {
      * @param returns whether one will come with its name and its address, so that Nomad's gossip need not forget it
      */
     void forget(boolean returns) {
-        for (AgentSystem system : RunningCluster.of(cluster).systems().all()) {
+        for (AgentSystem system : cluster.systems().all()) {
             if (node.runs(system.agent()) && system.servers().stream().anyMatch(system::answers)) {
-                RunningCluster.of(cluster).procedure().findLeader(system).ifPresent(leader -> {
+                cluster.procedure().findLeader(system).ifPresent(leader -> {
                     if (system.agent() == Agent.CONSUL) {
                         forgetInConsul(system, leader);
                     } else {
@@ -152,7 +151,7 @@ record NodeRemoval(Cluster cluster, NodeSpec node) {
     }
 
     private void forgetInConsul(AgentSystem consul, NodeSpec leader) {
-        Procedure procedure = RunningCluster.of(cluster).procedure();
+        Procedure procedure = cluster.procedure();
         // Else the leader would register it again, and its healthy check would keep the name.
         procedure.awaitNone(
                 "Consul knows that " + node.name() + " is gone",
@@ -183,7 +182,7 @@ record NodeRemoval(Cluster cluster, NodeSpec node) {
                             + cluster.topology().region());
         }
         removePeer(nomad, leader, "nomad operator raft remove-peer -peer-id=");
-        RunningCluster.of(cluster).procedure().require("Nomad forgets " + node.name(), () -> {
+        cluster.procedure().require("Nomad forgets " + node.name(), () -> {
             for (NodeStub client : cluster.nomad(leader).nodes().list()) {
                 if (client.name().equals(node.name())) {
                     cluster.shell(leader)

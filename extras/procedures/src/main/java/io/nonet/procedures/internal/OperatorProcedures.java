@@ -1,16 +1,16 @@
 package io.nonet.procedures.internal;
 
 import io.nonet.topology.NodeSpec;
-import io.nonet.cluster.internal.Procedures;
+import io.nonet.cluster.internal.operation.Procedures;
 import java.nio.file.Path;
 import java.time.Duration;
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cluster.CertificateRotation;
 import io.nonet.cluster.Cluster;
 import io.nonet.topology.Agent;
 import java.util.List;
 import java.util.Map;
-import io.nonet.cluster.internal.OperationCall;
+import io.nonet.cluster.internal.operation.OperationCall;
 import io.nonet.cluster.NodeChanges;
 import io.nonet.cluster.Snapshots;
 import java.util.Optional;

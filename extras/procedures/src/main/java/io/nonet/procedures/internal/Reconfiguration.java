@@ -1,15 +1,15 @@
 package io.nonet.procedures.internal;
 
-import io.nonet.cluster.internal.Procedure;
+import io.nonet.cluster.internal.running.Operations;
+import io.nonet.cluster.internal.running.Procedure;
 import io.nonet.cluster.internal.Parallel;
-import io.nonet.cluster.internal.AgentSystem;
+import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.internal.UnfinishedOperation;
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cluster.internal.ClusterDifferences;
 import io.nonet.cluster.NodeShell;
 import io.nonet.cluster.NotReadyException;
 import io.nonet.cluster.ExecResult;
-import io.nonet.cluster.Cluster;
 import io.nonet.topology.settings.internal.ConfigurationFiles;
 import io.nonet.client.ClientException;
 import io.nonet.topology.Agent;
@@ -40,7 +40,7 @@ public final class Reconfiguration {
 
     private static final String ARRIVING = "/etc/nonet/configure/file";
 
-    private final Cluster cluster;
+    private final RunningCluster cluster;
     private final ConfigurationFile file;
     private final AgentSystem system;
     private final Procedure procedure;
@@ -50,28 +50,28 @@ public final class Reconfiguration {
     /** Agents read their files in the order of the names, in which this comes after those of the launch and of earlier calls. */
     private final String name;
 
-    private Reconfiguration(Cluster cluster, ConfigurationFile file) {
+    private Reconfiguration(RunningCluster cluster, ConfigurationFile file) {
         this.cluster = cluster;
         this.file = file;
-        this.system = RunningCluster.of(cluster).systems().of(file.agent());
-        this.procedure = RunningCluster.of(cluster).procedure();
+        this.system = cluster.systems().of(file.agent());
+        this.procedure = cluster.procedure();
         this.folder = "/etc/" + file.agent().label() + ".d";
         this.backup = "/etc/nonet/configure/before-" + file.agent().label();
         this.name = "user-at-%013d-%s".formatted(cluster.timeline().instant().toEpochMilli(), file.plainName());
     }
 
     /** The file's roles do not matter here. */
-    public static Reconfiguration on(Cluster cluster, ConfigurationFile file) {
+    public static Reconfiguration on(RunningCluster cluster, ConfigurationFile file) {
         return new Reconfiguration(cluster, file);
     }
 
     /** Why the agent's own check refuses the file on a node; empty if it does not. Changes nothing that the agent reads. */
     public Optional<String> refusal(NodeSpec node) {
-        RunningCluster.of(cluster).machines().of(node).write(List.of(new MachineFile(ARRIVING, NodeFiles.textOf(file), NodeFiles.SECRET)));
+        cluster.machines().of(node).write(List.of(new MachineFile(ARRIVING, NodeFiles.textOf(file), NodeFiles.SECRET)));
         NodeShell shell = cluster.shell(node);
-        RunningCluster.of(cluster).machines().of(node).sh("rm -rf %1$s && cp -a %2$s %1$s && cd %1$s && rm -f %3$s && mv %4$s %5$s"
+        cluster.machines().of(node).sh("rm -rf %1$s && cp -a %2$s %1$s && cd %1$s && rm -f %3$s && mv %4$s %5$s"
                 .formatted(NEXT, folder, sameName(), ARRIVING, name));
-        ExecResult result = RunningCluster.of(cluster).machines().of(node).attempt(
+        ExecResult result = cluster.machines().of(node).attempt(
                 (file.agent() == Agent.CONSUL ? "consul validate -quiet " : "nomad config validate ") + NEXT);
         return result.succeeded()
                 ? Optional.empty()
@@ -120,12 +120,12 @@ public final class Reconfiguration {
         }
         UnfinishedOperation operation =
                 UnfinishedOperation.of("configure", names, arguments).harmless(source.isFile());
-        RunningCluster.of(cluster).operations()
+        cluster.operations()
                 .run(operation, () -> requirePossible(inOrder, restarts), () -> change(inOrder, restarts, operation));
     }
 
     private void requirePossible(List<NodeSpec> nodes, boolean restarts) {
-        RunningCluster.of(cluster).operations()
+        cluster.operations()
                 .requireRestartable(
                         system,
                         nodes.stream()
@@ -138,17 +138,17 @@ public final class Reconfiguration {
     }
 
     private void change(List<NodeSpec> inOrder, boolean restarts, UnfinishedOperation operation) {
-        Consumer<NodeSpec> activate = restarts ? one -> RunningCluster.of(cluster).restarts().restartAnyway(system, one) : this::reloadOrStart;
-        Runnable recover = restarts ? RunningCluster.of(cluster).operations().recovery() : () -> {};
+        Consumer<NodeSpec> activate = restarts ? one -> cluster.restarts().restartAnyway(system, one) : this::reloadOrStart;
+        Runnable recover = restarts ? cluster.operations().recovery() : () -> {};
         List<NodeSpec> changed = new ArrayList<>();
         for (NodeSpec node : inOrder) {
             if (restarts && !changed.isEmpty()) {
-                RunningCluster.of(cluster).operations().requireRestartable(system, List.of(node));
+                cluster.operations().requireRestartable(system, List.of(node));
             }
             NodeShell shell = cluster.shell(node);
             shell.asCommand(
                     "write " + folder + "/" + name,
-                    () -> RunningCluster.of(cluster).machines().of(node).sh(
+                    () -> cluster.machines().of(node).sh(
                             "{ [ -e %1$s ] || cp -a %2$s %1$s; } && ".formatted(backup, folder) + take(NEXT)));
             changed.add(0, node);
             try {
@@ -156,7 +156,7 @@ public final class Reconfiguration {
                 recover.run();
             } catch (NotReadyException | ClientException e) {
                 undo(changed, activate, recover);
-                RunningCluster.of(cluster).operations().end(operation);
+                cluster.operations().end(operation);
                 throw refused(
                         node,
                         e instanceof NotReadyException late
@@ -166,16 +166,16 @@ public final class Reconfiguration {
         }
         if (restarts) {
             // A reload takes none of the keys that end a difference.
-            new ClusterDifferences(RunningCluster.of(cluster).directory()).configured(file, changed);
+            new ClusterDifferences(cluster.directory()).configured(file, changed);
         }
-        Parallel.forEach(changed, node -> RunningCluster.of(cluster).machines().of(node).sh("rm -rf " + backup));
+        Parallel.forEach(changed, node -> cluster.machines().of(node).sh("rm -rf " + backup));
     }
 
     /** @param changed the one that failed first: the cluster cannot be ready without it */
     private void undo(List<NodeSpec> changed, Consumer<NodeSpec> activate, Runnable recover) {
         for (NodeSpec node : changed) {
             NodeShell shell = cluster.shell(node);
-            shell.asCommand("put the old files back", () -> RunningCluster.of(cluster).machines().of(node).sh(take(backup) + " && rm -rf " + backup));
+            shell.asCommand("put the old files back", () -> cluster.machines().of(node).sh(take(backup) + " && rm -rf " + backup));
         }
         changed.forEach(activate);
         recover.run();
@@ -192,7 +192,7 @@ public final class Reconfiguration {
 
     /** The file that a node has under the same name. */
     private Optional<ConfigurationFile> replaced(NodeSpec node) {
-        String text = RunningCluster.of(cluster).machines().of(node)
+        String text = cluster.machines().of(node)
                 .attempt("cd " + folder + " && cat " + sameName())
                 .stdout();
         try {
@@ -206,19 +206,19 @@ public final class Reconfiguration {
     private void reloadOrStart(NodeSpec node) {
         NodeShell shell = cluster.shell(node);
         if (!system.answers(node)) {
-            RunningCluster.of(cluster).restarts().restartAnyway(system, node);
+            cluster.restarts().restartAnyway(system, node);
         } else if (file.agent() == Agent.CONSUL) {
             shell.asCommand("consul reload", () -> cluster.consul(node).agent().reload());
         } else {
             // Nomad has no call for it, and prints these lines whatever its log level is.
             String log = "/var/log/nonet/nomad/current";
             String start = "grep -n 'Reloading configuration' " + log + " | tail -n 1";
-            String before = RunningCluster.of(cluster).machines().of(node).attempt(start).stdout();
+            String before = cluster.machines().of(node).attempt(start).stdout();
             shell.run("sv hup /etc/service/nomad");
             procedure.require(
                     "Nomad on " + node.name() + " reloads",
-                    () -> !RunningCluster.of(cluster).machines().of(node).attempt(start).stdout().equals(before) && system.answers(node));
-            String errors = RunningCluster.of(cluster).machines().of(node).attempt("tail -n +$(" + start + " | cut -d : -f 1) " + log
+                    () -> !cluster.machines().of(node).attempt(start).stdout().equals(before) && system.answers(node));
+            String errors = cluster.machines().of(node).attempt("tail -n +$(" + start + " | cut -d : -f 1) " + log
                             + " | grep -E 'Invalid log level|Failed to reload|reloading .* failed|failed to reload'")
                     .stdout();
             if (!errors.isEmpty()) {

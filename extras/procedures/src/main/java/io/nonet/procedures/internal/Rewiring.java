@@ -1,13 +1,12 @@
 package io.nonet.procedures.internal;
 
+import io.nonet.cluster.internal.launch.NodeContents;
 import io.nonet.cluster.internal.Access;
 import io.nonet.cluster.internal.Machine;
-import io.nonet.cluster.internal.ClusterLauncher;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.NodeProvisioner;
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.cluster.Cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
@@ -40,7 +39,7 @@ import java.util.UUID;
 final class Rewiring {
     private static final String PROXIES = "/etc/nonet/link/toxiproxy.json";
 
-    private final Cluster cluster;
+    private final RunningCluster cluster;
     private final NodeProvisioner provisioner;
     private final Authority authority;
     private final Topology before;
@@ -49,24 +48,24 @@ final class Rewiring {
     private final Map<String, String> tokens = new HashMap<>();
 
     /** @throws EnvironmentUnusableException if the cluster's nodes cannot be changed */
-    Rewiring(Cluster cluster, NodeProvisioner provisioner) {
+    Rewiring(RunningCluster cluster, NodeProvisioner provisioner) {
         this.cluster = cluster;
         this.provisioner = provisioner;
         for (Agent agent : Agent.values()) {
             gossipKeys.put(
                     agent,
-                    RunningCluster.of(cluster).directory()
+                    cluster.directory()
                             .readGossipKey(agent)
                             .orElseThrow(() -> new EnvironmentUnusableException(
                                     "The Nonet that launched cluster " + cluster.name()
                                             + " kept no key of its CA or its gossip, which new machines need.",
                                     "Launch it again. nonet node wipe works without them.")));
         }
-        this.authority = CertificateRenewal.authority(cluster);
+        this.authority = CertificateRenewal.authority(cluster, cluster.directory());
         this.before = cluster.topology();
         this.addressesBefore = provisioner.addresses(cluster.name());
         Components.tokenNames(before)
-                .forEach(name -> tokens.put(name, RunningCluster.of(cluster).credentials().token(name)));
+                .forEach(name -> tokens.put(name, cluster.credentials().token(name)));
     }
 
     /**
@@ -79,17 +78,17 @@ final class Rewiring {
         Components.tokenNames(after)
                 .forEach(name ->
                         tokens.computeIfAbsent(name, any -> UUID.randomUUID().toString()));
-        RunningCluster.of(cluster).directory().writeTokens(tokens);
-        RunningCluster.of(cluster).procedure()
+        cluster.directory().writeTokens(tokens);
+        cluster.procedure()
                 .step(
                         "change the links and the addresses to join on all other nodes",
                         () -> Parallel.forEach(
-                                RunningCluster.of(cluster).machines().all().stream()
+                                cluster.machines().all().stream()
                                         .filter(machine -> !machine.node().equals(subject))
                                         .toList(),
                                 machine -> update(machine, after, addresses)));
         provisioner.record(after, addresses);
-        RunningCluster.of(cluster).recordNodes(after);
+        cluster.recordNodes(after);
     }
 
     private void update(Machine machine, Topology after, Addresses addresses) {
@@ -118,7 +117,7 @@ final class Rewiring {
                 .filter(link -> !links.contains(link))
                 .forEach(link -> commands.add(
                         toxiproxy("--request DELETE", "proxies/" + URLEncoder.encode(link.name(), UTF_8))));
-        RunningCluster.of(cluster).machines().of(node).sh(String.join(" && ", commands));
+        cluster.machines().of(node).sh(String.join(" && ", commands));
     }
 
     /** A Toxiproxy that is down or frozen is no failure: it reads the file when it starts. */
@@ -132,13 +131,13 @@ final class Rewiring {
         Instant now = cluster.timeline().instant();
         Identity identity = authority.issue(
                 cluster.topology(), node, addresses.of(node), now, Duration.between(now, authority.expires()));
-        return ClusterLauncher.files(cluster.topology(), node, addresses, secrets(node, identity)).stream()
+        return NodeContents.files(cluster.topology(), node, addresses, secrets(node, identity)).stream()
                 .filter(file -> !file.path().contains(".d/user-"))
                 .toList();
     }
 
     private ClusterSecrets secrets(NodeSpec node, Identity identity) {
-        Access access = RunningCluster.of(cluster).directory().read();
+        Access access = cluster.directory().read();
         return new ClusterSecrets(
                 access.caCertificatePem(),
                 Map.of(node.name(), identity),

@@ -1,9 +1,8 @@
 package io.nonet.procedures.internal;
 
-import io.nonet.cluster.internal.OperationCall;
-import io.nonet.cluster.internal.AgentSystem;
-import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.operation.OperationCall;
+import io.nonet.cluster.internal.running.AgentSystem;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.Capability;
 import io.nonet.cluster.internal.UnfinishedOperation;
@@ -30,7 +29,7 @@ final class RollingUpgrade {
     private static final Duration READY_BEFORE = Duration.ofSeconds(30);
 
     private final OperationCall call;
-    private final Cluster cluster;
+    private final RunningCluster cluster;
     private final Map<Agent, String> versions;
     private final List<String> words;
 
@@ -42,7 +41,7 @@ final class RollingUpgrade {
     }
 
     Topology run() {
-        RunningCluster.of(cluster).provisioner().place().require(Capability.UPGRADES);
+        cluster.provisioner().place().require(Capability.UPGRADES);
         Topology before = cluster.topology();
         List<NodeSpec> chosen = call.nodesOrAll(words);
         Topology target = upgraded(before, chosen);
@@ -53,13 +52,13 @@ final class RollingUpgrade {
         if (call.mayBuild()
                 && before.nodes().stream()
                         .anyMatch(node -> !before.versions(node).equals(target.versions(node)))) {
-            RunningCluster.of(cluster).provisioner().prepare(target, call::note);
+            cluster.provisioner().prepare(target, call::note);
         }
-        call.perhapsForced(() -> RunningCluster.of(cluster).operations().asOne(operation(chosen), () -> {
+        call.perhapsForced(() -> cluster.operations().asOne(operation(chosen), () -> {
             requireReady();
-            RunningCluster.of(cluster).systems().all().forEach(system -> upgrade(system, target));
+            cluster.systems().all().forEach(system -> upgrade(system, target));
         }));
-        RunningCluster.of(cluster).operations().awaitLeaders();
+        cluster.operations().awaitLeaders();
         call.result("Cluster " + cluster.name() + " runs " + Words.versions(cluster.topology()) + ".");
         return cluster.topology();
     }
@@ -100,14 +99,14 @@ final class RollingUpgrade {
         if (call.isForced()) {
             return;
         }
-        List<String> faults = RunningCluster.of(cluster).directory().activeFaults();
-        if (!faults.isEmpty() && !RunningCluster.of(cluster).readiness().check().problems().isEmpty()) {
+        List<String> faults = cluster.directory().activeFaults();
+        if (!faults.isEmpty() && !cluster.readiness().check().problems().isEmpty()) {
             throw new EnvironmentUnusableException(
                     "Cluster " + cluster.name() + " is not ready, and has active faults: " + String.join(", ", faults)
                             + ".",
                     "Heal them first: nonet heal --wait" + call.nameOption() + ". To go on anyway, add --force.");
         }
-        RunningCluster.of(cluster).readiness().check().recover(READY_BEFORE);
+        cluster.readiness().check().recover(READY_BEFORE);
     }
 
     private void upgrade(AgentSystem system, Topology target) {
@@ -150,7 +149,7 @@ final class RollingUpgrade {
             call.result(done);
             return;
         }
-        Optional<Duration> took = RunningCluster.of(cluster).readiness().check()
+        Optional<Duration> took = cluster.readiness().check()
                 .heal(OperationCall.RECOVERY)
                 .map(wait -> cluster.timeline().since(start));
         call.result(done + ", " + OperationCall.readyAgain(took));

@@ -1,6 +1,6 @@
 package io.nonet.cluster.internal.egress;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.internal.Machine;
@@ -61,8 +61,8 @@ public record RefusedCalls(List<String> destinations, List<String> replaced) {
     }
 
     /** Asks the clients that answer. */
-    public static RefusedCalls read(Cluster cluster) {
-        return read(cluster.topology(), RunningCluster.of(cluster).machines().all());
+    public static RefusedCalls read(Cluster cluster, Machines clusterMachines) {
+        return read(cluster.topology(), clusterMachines.all());
     }
 
     /** Asks those of these machines that are clients, and answer. */
@@ -73,10 +73,10 @@ public record RefusedCalls(List<String> destinations, List<String> replaced) {
     }
 
     /** Makes the clients forget them. */
-    public static void forget(Cluster cluster) {
+    public static void forget(Cluster cluster, Machines clusterMachines) {
         String flush = "flush set %1$s refused; flush set %1$s refused_pings".formatted(Egress.TABLE);
         List<String> command = List.of("sh", "-c", "nft \"$0\"; rm -f \"$1\"", flush, Egress.ENGINE_CHANGES);
-        var _ = onClients(cluster.topology(), RunningCluster.of(cluster).machines().all(), command);
+        var _ = onClients(cluster.topology(), clusterMachines.all(), command);
     }
 
     private static String onClients(Topology topology, List<Machine> machines, List<String> command) {

@@ -1,6 +1,6 @@
 package io.nonet.observe.files.internal;
 
-import io.nonet.observe.internal.VisibleText;
+import io.nonet.support.internal.VisibleText;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package io.nonet.jobs.internal.health;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.chaos.ActiveFault;
 import io.nonet.chaos.Chaos;
 import io.nonet.chaos.Fault;
@@ -33,14 +33,15 @@ import java.util.Set;
  */
 public final class ClientView {
     private final Cluster cluster;
+private final Machines machines;
     private final JobModel job;
     private final List<Fault> faults;
     /** By node; empty for a machine that is off or gone. It has only the nodes that it has looked at. */
     private final Map<String, Optional<LiveTasks>> looks = new HashMap<>();
 
     /** Looks at the machines of those allocations that have not ended by their clients' own word. */
-    public ClientView(Cluster cluster, JobModel job, List<Allocation> allocations) {
-        this.cluster = cluster;
+    public ClientView(Cluster cluster, Machines machines, JobModel job, List<Allocation> allocations) {
+        this.cluster = cluster; this.machines = machines;
         this.job = job;
         this.faults =
                 Chaos.on(cluster).active().stream().map(ActiveFault::fault).toList();
@@ -53,12 +54,12 @@ public final class ClientView {
     }
 
     /** Looks at no machine, and goes by the active faults. */
-    public static ClientView ofFaults(Cluster cluster, JobModel job) {
-        return new ClientView(cluster, job, List.of());
+    public static ClientView ofFaults(Cluster cluster, Machines machines, JobModel job) {
+        return new ClientView(cluster, machines, job, List.of());
     }
 
     private Optional<Machine> machine(String node) {
-        return RunningCluster.of(cluster).machines().all().stream()
+        return machines.all().stream()
                 .filter(machine -> machine.node().name().equals(node))
                 .findFirst();
     }

@@ -7,8 +7,7 @@ import io.nonet.chaos.internal.LiveTasks;
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.TaskState;
-import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.internal.LateChecks;
 import io.nonet.cluster.internal.Parallel;
@@ -50,7 +49,7 @@ public final class EarlyExitCheck {
     /** For a machine's boot, an election, and a client's next report. */
     private static final Duration AFTER_HEALING = Duration.ofMinutes(1);
 
-    private final Cluster cluster;
+    private final RunningCluster cluster;
     private final JobVersion version;
     private final List<Allocation> young;
     private final Instant since;
@@ -72,7 +71,7 @@ public final class EarlyExitCheck {
 
     private record Task(String allocation, String name) {}
 
-    private EarlyExitCheck(Cluster cluster, JobVersion version, List<Allocation> young) {
+    private EarlyExitCheck(RunningCluster cluster, JobVersion version, List<Allocation> young) {
         this.cluster = cluster;
         this.version = version;
         this.young = young;
@@ -80,7 +79,7 @@ public final class EarlyExitCheck {
     }
 
     /** Takes the allocations that were called healthy just now. */
-    public static void watch(Cluster cluster, JobVersion version, List<Allocation> healthy) {
+    public static void watch(RunningCluster cluster, JobVersion version, List<Allocation> healthy) {
         List<Allocation> young = healthy.stream()
                 .filter(one -> isYoung(one, cluster.timeline().instant()))
                 .toList();
@@ -198,7 +197,7 @@ public final class EarlyExitCheck {
     private List<Allocation> withoutProcessFor(Duration time) {
         Map<String, Optional<LiveTasks>> looks = Parallel.byItem(
                 young.stream().map(Allocation::nodeName).distinct().toList(),
-                node -> RunningCluster.of(cluster).machines().all().stream()
+                node -> cluster.machines().all().stream()
                         .filter(machine -> machine.node().name().equals(node))
                         .findFirst()
                         .flatMap(LiveTasks::on));
@@ -227,7 +226,7 @@ public final class EarlyExitCheck {
         healFaultsOfTest();
         return Waiting.await("Nomad's report of the tasks")
                 .pollInterval(MOMENT)
-                .atMost(RunningCluster.of(cluster).systems().withSlack(AFTER_HEALING))
+                .atMost(cluster.systems().withSlack(AFTER_HEALING))
                 .ignoreExceptionsInstanceOf(ClientException.class)
                 .until(
                         () -> version.history().allocations(),
@@ -256,7 +255,7 @@ public final class EarlyExitCheck {
     private boolean isReported(Allocation old, List<Allocation> now) {
         List<TaskBlock> tasks = lastingTasks(old);
         if (!tasks.stream().allMatch(task -> LiveTasks.DRIVERS.contains(task.driver()))) {
-            return RunningCluster.of(cluster).readiness().check().despiteDrains().problems().isEmpty();
+            return cluster.readiness().check().despiteDrains().problems().isEmpty();
         }
         return now.stream()
                 .filter(allocation -> allocation.id().equals(old.id()))
@@ -308,7 +307,7 @@ public final class EarlyExitCheck {
         return List.of("1", "2", "15").contains(crash.exit().details().getOrDefault("signal", ""))
                 || Stream.concat(
                                 Stream.ofNullable(touchedAt.get(allocation.nodeName())),
-                                RunningCluster.of(cluster).exposures().firstRefusal().stream())
+                                cluster.exposures().firstRefusal().stream())
                         .anyMatch(time -> time.isBefore(crash.time().plus(MOMENT)))
                 || commands.stream()
                         .anyMatch(some -> some.node().equals(allocation.nodeName())

@@ -1,7 +1,7 @@
 package io.nonet.jobs.internal.image;
 
+import io.nonet.cluster.internal.Machines;
 import io.nonet.junit.internal.FailureWords;
-import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.ExecResult;
@@ -58,11 +58,11 @@ public final class ClusterImages {
     }
 
     /** Provides images for all clients that run containers. */
-    public static ClusterImages of(Cluster cluster) {
+    public static ClusterImages of(Cluster cluster, Machines clusterMachines) {
         return of(
                 cluster,
                 cluster.topology().nomadClients(Driver.DOCKER).stream()
-                        .map(node -> RunningCluster.of(cluster).machines().of(node))
+                        .map(node -> clusterMachines.of(node))
                         .toList());
     }
 

@@ -1,6 +1,6 @@
 package io.nonet.jobs.internal.image;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.image.internal.RecipeFiles;
@@ -18,11 +18,11 @@ public final class PauseImage {
     private PauseImage() {}
 
     /** Makes it on the clients that lack it. */
-    public static void provide(Cluster cluster) {
+    public static void provide(Cluster cluster, Machines machines) {
         List<String> command = List.of("bash", "-c", RecipeFiles.text(SCRIPT));
         Parallel.forEach(
                 cluster.topology().nomadClients(Driver.DOCKER),
-                client -> RunningCluster.of(cluster).machines().of(client)
+                client -> machines.of(client)
                         .run(Duration.ofMinutes(2), "cannot build the pause image", command));
     }
 }

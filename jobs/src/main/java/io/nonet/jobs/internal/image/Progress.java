@@ -1,6 +1,6 @@
 package io.nonet.jobs.internal.image;
 
-import io.nonet.chaos.internal.workload.RepeatedWork;
+import io.nonet.cluster.internal.RepeatedWork;
 import io.nonet.junit.Story;
 import io.nonet.observe.Observation.LogLine;
 import io.nonet.observe.Timeline;

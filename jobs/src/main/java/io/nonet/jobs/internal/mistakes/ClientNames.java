@@ -6,7 +6,7 @@ import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.model.Origin;
 import io.nonet.jobs.internal.model.ServiceBlock;
-import io.nonet.observe.internal.VisibleText;
+import io.nonet.support.internal.VisibleText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -17,7 +17,7 @@ import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.outline.BlockLines;
 import io.nonet.jobs.internal.values.Texts;
-import io.nonet.observe.internal.VisibleText;
+import io.nonet.support.internal.VisibleText;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;

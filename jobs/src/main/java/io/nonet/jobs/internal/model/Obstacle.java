@@ -1,6 +1,5 @@
 package io.nonet.jobs.internal.model;
 
-import io.nonet.jobs.internal.render.TemplateLanguage;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;

@@ -1,9 +1,11 @@
 package io.nonet.jobs.internal.parse;
 
+import io.nonet.cluster.internal.running.AgentSystems;
+import io.nonet.cluster.internal.Machines;
+import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.junit.internal.FailureWords;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.JobFile;
-import io.nonet.cluster.internal.RunningCluster;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -36,7 +38,7 @@ public final class JobParser {
         return new JobParser(file);
     }
 
-    public JobSpec parse(Cluster cluster) {
+    public JobSpec parse(Cluster cluster, ClusterDirectory directory, Machines machines, AgentSystems systems) {
         cluster.timeline().keepSecret(GivenValues.toHide(file));
         Topology topology = cluster.topology();
         boolean isTextAlone = file.path().isEmpty()
@@ -46,18 +48,18 @@ public final class JobParser {
                 && !isJobInJson();
         return isTextAlone
                 ? explained(topology, () -> parse(cluster.nomad()))
-                : parse(serverThatIsUp(cluster), topology);
+                : parse(serverThatIsUp(directory, machines, systems), topology);
     }
 
-    private static Machine serverThatIsUp(Cluster cluster) {
-        List<NodeSpec> servers = RunningCluster.of(cluster).systems().nomad().servers();
-        return RunningCluster.of(cluster).directory().activeFaults().isEmpty()
-                ? RunningCluster.of(cluster).machines().of(servers.get(0))
+    private static Machine serverThatIsUp(ClusterDirectory directory, Machines machines, AgentSystems systems) {
+        List<NodeSpec> servers = systems.nomad().servers();
+        return directory.activeFaults().isEmpty()
+                ? machines.of(servers.get(0))
                 : servers.stream()
-                        .map(node -> RunningCluster.of(cluster).machines().of(node))
+                        .map(node -> machines.of(node))
                         .filter(Machine::isUp)
                         .findFirst()
-                        .orElseGet(() -> RunningCluster.of(cluster).machines().of(servers.get(0)));
+                        .orElseGet(() -> machines.of(servers.get(0)));
     }
 
     /**

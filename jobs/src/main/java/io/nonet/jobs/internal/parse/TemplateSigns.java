@@ -11,7 +11,7 @@ import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.model.TemplateBlock;
 import io.nonet.jobs.internal.outline.HclOutline;
 import io.nonet.jobs.internal.render.Recipe;
-import io.nonet.jobs.internal.render.TemplateLanguage;
+import io.nonet.jobs.internal.model.TemplateLanguage;
 import io.nonet.jobs.internal.render.TemplateLine;
 import io.nonet.topology.settings.internal.HclLexer;
 import io.nonet.topology.settings.internal.HclLexer.Dialect;

@@ -1,7 +1,7 @@
 package io.nonet.jobs.internal.prepare;
 
+import io.nonet.cluster.internal.Machines;
 import io.nonet.scenarios.workload.JobNeeds;
-import io.nonet.cluster.internal.RunningCluster;
 import static io.nonet.scenarios.workload.Polling.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -53,14 +53,14 @@ public final class ClientRestart {
     private ClientRestart() {}
 
     /** Restarts the clients, which also applies the files that were added to the agents' configuration. */
-    public static void run(Cluster cluster, JobNeeds.Registry registry) {
+    public static void run(Cluster cluster, Machines machines, JobNeeds.Registry registry) {
         String settingsId = UUID.randomUUID().toString();
         Optional<DockerLogin> login = registry.login().map(DockerLogin::read);
         login.flatMap(DockerLogin::warning).ifPresent(text -> Notes.add(cluster.timeline(), NoteType.PROVIDED, text));
         List<MachineFile> files = settings(registry, login, settingsId);
         List<NodeSpec> clients = cluster.topology().nomadClients();
         Map<NodeSpec, List<String>> found = Parallel.byItem(clients, client -> foundServices(cluster, client));
-        Parallel.forEach(clients, client -> configure(cluster, RunningCluster.of(cluster).machines().of(client), registry, files));
+        Parallel.forEach(clients, client -> configure(cluster, machines, machines.of(client), registry, files));
         // A write on a connection to the former agent would fail, and not be repeated.
         OkHttpClients.closeIdleConnections();
         await("clients with the new settings", TIMEOUT)
@@ -89,7 +89,7 @@ public final class ClientRestart {
     }
 
     private static void configure(
-            Cluster cluster, Machine machine, JobNeeds.Registry registry, List<MachineFile> files) {
+            Cluster cluster, Machines machines, Machine machine, JobNeeds.Registry registry, List<MachineFile> files) {
         machine.write(files);
         if (registry.isGiven() && cluster.topology().drivers(machine.node()).contains(Driver.DOCKER)) {
             if (registry.login().isPresent()) {
@@ -105,7 +105,7 @@ public final class ClientRestart {
             machine.run(TIMEOUT, "cannot set the proxy of the Docker engine", useProxy);
             machine.services().restart(Service.DOCKERD);
         }
-        new ClientAgent(cluster, machine.node()).restartWithoutLeaving();
+        new ClientAgent(cluster, machines, machine.node()).restartWithoutLeaving();
     }
 
     private static List<MachineFile> settings(

@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.jobs.internal.model.JobEditor;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
-import io.nonet.observe.internal.VisibleText;
+import io.nonet.support.internal.VisibleText;
 import io.nonet.topology.Topology;
 import io.nonet.topology.internal.Egress;
 import io.nonet.topology.internal.Egress.Reach;

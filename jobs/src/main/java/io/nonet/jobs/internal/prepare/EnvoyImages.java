@@ -1,5 +1,6 @@
 package io.nonet.jobs.internal.prepare;
 
+import io.nonet.cluster.internal.Machines;
 import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.Cluster;
@@ -25,29 +26,29 @@ public final class EnvoyImages {
      *
      * @throws EnvironmentUnusableException if an image is not to be had
      */
-    public static void provide(Cluster cluster) {
-        provide(cluster, List.of(ProxyBlock.SIDECAR_IMAGE, ProxyBlock.GATEWAY_IMAGE));
-        PauseImage.provide(cluster);
+    public static void provide(Cluster cluster, Machines machines) {
+        provide(cluster, machines, List.of(ProxyBlock.SIDECAR_IMAGE, ProxyBlock.GATEWAY_IMAGE));
+        PauseImage.provide(cluster, machines);
     }
 
     /** Prepares the clients for the sidecars and gateways of one job. */
-    public static void provide(Cluster cluster, JobSpec spec) {
+    public static void provide(Cluster cluster, Machines machines, JobSpec spec) {
         provide(
-                cluster,
+                cluster, machines,
                 JobReader.read(spec).proxies().stream()
                         .filter(ProxyBlock::runsInDocker)
                         .map(proxy -> proxy.image().get())
                         .toList());
     }
 
-    private static void provide(Cluster cluster, List<String> images) {
+    private static void provide(Cluster cluster, Machines machines, List<String> images) {
         images.stream()
                 .distinct()
                 .flatMap(image -> cluster.topology().nomadClients(Driver.DOCKER).stream()
                         .map(client -> nameOn(cluster, client, image)))
                 .filter(name -> !name.contains("${"))
                 .distinct()
-                .forEach(name -> provideImage(cluster, name));
+                .forEach(name -> provideImage(cluster, machines, name));
     }
 
     private static String nameOn(Cluster cluster, NodeSpec client, String image) {
@@ -63,14 +64,14 @@ public final class EnvoyImages {
                         cluster.consul(client).connect().envoyVersion());
     }
 
-    private static void provideImage(Cluster cluster, String name) {
+    private static void provideImage(Cluster cluster, Machines machines, String name) {
         String other = System.getenv().getOrDefault(VARIABLE, "").strip();
         String wanted = other.isEmpty() ? name : other;
         try {
             if (other.isEmpty()) {
-                ClusterImages.of(cluster).provide(ClusterImages.name(name));
+                ClusterImages.of(cluster, machines).provide(ClusterImages.name(name));
             } else {
-                ClusterImages.of(cluster).provideAs(ClusterImages.name(other), List.of(name));
+                ClusterImages.of(cluster, machines).provideAs(ClusterImages.name(other), List.of(name));
             }
         } catch (MissingImageException e) {
             throw new EnvironmentUnusableException(

@@ -1,8 +1,8 @@
 package io.nonet.jobs.internal.prepare;
 
+import io.nonet.cluster.internal.Machines;
 import io.nonet.scenarios.workload.JobNeeds;
 import io.nonet.scenarios.workload.Polling;
-import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Machine;
@@ -30,15 +30,15 @@ final class JavaDriver {
     }
 
     /** Does nothing if the job has no such task, or the clients have the driver. Otherwise it restarts their agents. */
-    static void provide(Cluster cluster, JobModel job) {
+    static void provide(Cluster cluster, Machines machines, JobModel job) {
         if (job.groups().stream().noneMatch(group -> group.uses(NAME))) {
             return;
         }
         List<NodeSpec> lacking = lacking(cluster);
         if (!lacking.isEmpty()) {
             new Story(cluster.timeline()).step("install Java on the clients", () -> {
-                Parallel.forEach(lacking, client -> install(cluster, client));
-                ClientRestart.run(cluster, JobNeeds.NONE.registry());
+                Parallel.forEach(lacking, client -> install(cluster, machines, client));
+                ClientRestart.run(cluster, machines, JobNeeds.NONE.registry());
                 Polling.await("the driver java on all clients", Duration.ofMinutes(1))
                         .until(() -> lacking(cluster), List::isEmpty);
             });
@@ -53,8 +53,8 @@ final class JavaDriver {
                 .toList();
     }
 
-    private static void install(Cluster cluster, NodeSpec client) {
-        Machine machine = RunningCluster.of(cluster).machines().of(client);
+    private static void install(Cluster cluster, Machines machines, NodeSpec client) {
+        Machine machine = machines.of(client);
         machine.installJava(line -> cluster.timeline().record(new Observation.LogLine("nonet", NAME, line)));
         String allowed = cluster.topology().drivers(client).stream()
                 .map(Driver::label)

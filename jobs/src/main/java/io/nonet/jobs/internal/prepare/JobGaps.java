@@ -9,7 +9,7 @@ import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.observe.FaultStage;
 import io.nonet.observe.Observation.Fault;
 import io.nonet.observe.Observation.Fault.Affected;
-import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Finding;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.TimedObservation;
 import io.nonet.observe.Timeline;

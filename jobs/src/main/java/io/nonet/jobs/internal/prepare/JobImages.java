@@ -1,5 +1,6 @@
 package io.nonet.jobs.internal.prepare;
 
+import io.nonet.cluster.internal.Machines;
 import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.JobNeeds;
@@ -37,11 +38,12 @@ import java.util.Set;
 /** Gets the images of a job's tasks onto the clients, and makes the job use these copies. */
 final class JobImages {
     private final Cluster cluster;
+private final Machines machines;
     private final JobFile file;
     private final Set<ImageName> provided = new HashSet<>();
 
-    private JobImages(Cluster cluster, JobFile file) {
-        this.cluster = cluster;
+    private JobImages(Cluster cluster, Machines machines, JobFile file) {
+        this.cluster = cluster; this.machines = machines;
         this.file = file;
     }
 
@@ -51,22 +53,22 @@ final class JobImages {
      * @throws JobFileException if an image is not to be had
      * @throws EnvironmentUnusableException if that is due to a rate limit, an old engine or a full disk
      */
-    static JobSpec provide(Cluster cluster, JobFile file, JobSpec spec, KeptData data) {
+    static JobSpec provide(Cluster cluster, Machines machines, JobFile file, JobSpec spec, KeptData data) {
         JobModel job = JobReader.read(spec);
         if (file.needs().standIns()) {
-            data.once("stand-ins", () -> StandIns.install(cluster));
+            data.once("stand-ins", () -> StandIns.install(cluster, machines));
             if (job.tasks().stream().anyMatch(task -> task.driver().equals("docker"))) {
-                data.once(StandIns.IMAGE, () -> StandIns.loadImage(cluster));
+                data.once(StandIns.IMAGE, () -> StandIns.loadImage(cluster, machines));
             }
         }
-        JobImages images = new JobImages(cluster, file);
+        JobImages images = new JobImages(cluster, machines, file);
         JobEditor editor = new JobEditor(spec);
         for (TaskBlock task : job.tasks()) {
             TaskImages.of(task).ifPresent(image -> images.provide(task, image, editor));
         }
-        EnvoyImages.provide(cluster, spec);
+        EnvoyImages.provide(cluster, machines, spec);
         if (job.groups().stream().anyMatch(JobImages::needsPause)) {
-            data.once("pause image", () -> PauseImage.provide(cluster));
+            data.once("pause image", () -> PauseImage.provide(cluster, machines));
         }
         return editor.spec();
     }
@@ -111,7 +113,7 @@ final class JobImages {
         }
         JobNeeds.Registry registry = file.needs().registry();
         Optional<JsonNode> given = registry.login().map(DockerLogin::read).map(DockerLogin::configuration);
-        ClusterImages.of(cluster)
+        ClusterImages.of(cluster, machines)
                 .withOwnWay(registry.mirror().isPresent() || registry.proxy().isPresent())
                 .withLogins(logins -> {
                     given.ifPresent(logins::add);

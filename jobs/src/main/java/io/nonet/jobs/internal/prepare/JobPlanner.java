@@ -1,5 +1,6 @@
 package io.nonet.jobs.internal.prepare;
 
+import io.nonet.cluster.internal.Machines;
 import io.nonet.jobs.internal.parse.JobRefusal;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.jobs.internal.parse.NeededVersion;
@@ -23,7 +24,6 @@ import io.nonet.cluster.Cluster;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.JobPlan;
-import io.nonet.cluster.internal.RunningCluster;
 /** Asks Nomad where a job would run, and refuses one that the clients cannot take. It starts nothing. */
 final class JobPlanner {
     /** Even a task that sleeps takes half a percent of a core, for the Nomad processes beside it; the cluster needs the rest. */
@@ -122,9 +122,9 @@ final class JobPlanner {
     }
 
     /** The processors of all clients' hosts. Containers on one host share its processors, and have its boot ID. */
-    static int processors(Cluster cluster) {
+    static int processors(Cluster cluster, Machines machines) {
         return cluster.topology().nomadClients().stream()
-                .map(client -> RunningCluster.of(cluster).machines().of(client)
+                .map(client -> machines.of(client)
                         .exec(Duration.ofSeconds(10), List.of("sh", "-c", "nproc; cat /proc/sys/kernel/random/boot_id"))
                         .stdout())
                 .distinct()
@@ -137,11 +137,11 @@ final class JobPlanner {
  *
  * @throws JobFileException if Nomad cannot place them all, or the clients have too few processors for them
  */
-static Map<String, Integer> plan(Cluster cluster, AdaptedJob job, JobSpec spec, JobVolumes volumes) {
+static Map<String, Integer> plan(Cluster cluster, Machines machines, AdaptedJob job, JobSpec spec, JobVolumes volumes) {
 Map<String, Integer> counts;
 try { counts = planAllocations(cluster, job, spec, volumes); } catch (JobFileException e) { throw job.withWhatWasMadeUp(e); }
 int count = counts.values().stream().mapToInt(Integer::intValue).sum();
-if (count > MAX_PER_PROCESSOR) { requireCapacity(job.file(), spec, count, processors(cluster)); }
+if (count > MAX_PER_PROCESSOR) { requireCapacity(job.file(), spec, count, processors(cluster, machines)); }
 return counts;
 }
 }

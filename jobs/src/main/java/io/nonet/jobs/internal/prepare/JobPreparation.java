@@ -1,5 +1,6 @@
 package io.nonet.jobs.internal.prepare;
 
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.observe.Timeline;
 import io.nonet.scenarios.workload.JobFileException;
@@ -16,19 +17,18 @@ import io.nonet.junit.Story;
 import io.nonet.jobs.internal.placement.ClientProperties;
 import io.nonet.jobs.internal.model.ObstacleList;
 import io.nonet.jobs.internal.KeptData;
-import io.nonet.cluster.Cluster;
 import io.nonet.client.nomad.JobSpec;
 /**
  * Makes a cluster ready for a job: it installs and stores all that the job needs, and has Nomad plan the job. It submits nothing. The reset
  * of a cluster after a test removes the namespace, the keys and the variables again.
  */
-public record JobPreparation(Cluster cluster) {
+public record JobPreparation(RunningCluster cluster) {
 /** @throws JobFileException if the file is wrong, or the clients cannot run the job */
 public PlannedJob prepare(JobFile file) { return prepare(file, KeptData.NONE); }
 
 /** Like {@link #prepare(JobFile)}, on a cluster that may keep the data that it has. */
 public PlannedJob prepare(JobFile file, KeptData data) {
-return prepare(JobAdapter.of(file, cluster.topology(), one -> JobParser.of(one).parse(cluster)), List.of(), data);
+return prepare(JobAdapter.of(file, cluster.topology(), one -> JobParser.of(one).parse(cluster, cluster.directory(), cluster.machines(), cluster.systems())), List.of(), data);
 }
 
 /** Prepares one of several jobs, which must get an allocation. */
@@ -53,22 +53,22 @@ timeline.keepSecret(GivenValues.toHide(file));
 requireNoObstacles(job);
 
 // What the clients need. Java comes first, since its driver is only healthy with it.
-JavaDriver.provide(cluster, job.model());
+JavaDriver.provide(cluster, cluster.machines(), job.model());
 JobPlanner.requireDrivers(cluster, file, job.model());
-OwnArtifacts.provide(cluster, job);
+OwnArtifacts.provide(cluster, cluster.machines(), job);
 JobSpec spec = fitToCluster(job);
 
 // What the job reads: secrets, volumes, keys and variables.
-Substitutes ofVault = Substitutes.of(VaultSetUp.provide(cluster, job, spec, data));
-JobVolumes volumes = JobVolumes.provide(cluster, job, together, data);
-NeedsSetUp.setUp(file.needs(), cluster, spec.namespace(), data);
+Substitutes ofVault = Substitutes.of(VaultSetUp.provide(cluster, cluster.machines(), cluster.clusterVault(), job, spec, data));
+JobVolumes volumes = JobVolumes.provide(cluster, cluster.machines(), job, together, data);
+NeedsSetUp.setUp(file.needs(), cluster, cluster.machines(), spec.namespace(), data);
 
-Map<String, Integer> counts = JobPlanner.plan(cluster, job, spec, volumes);
+Map<String, Integer> counts = JobPlanner.plan(cluster, cluster.machines(), job, spec, volumes);
 Substitutes substitutes = job.substitutes().and(ofVault).and(volumes.substitutes().changing(timeline.redaction()::apply));
 if (!substitutes.madeUp().isEmpty()) { new Story(timeline).step("placeholders: " + String.join("; ", substitutes.madeUp()), () -> {}); }
 
 // The images take longest, so they wait until nothing else can refuse the job.
-JobSpec provided = JobImages.provide(cluster, file, spec, data);
+JobSpec provided = JobImages.provide(cluster, cluster.machines(), file, spec, data);
 return new PlannedJob(provided, counts, substitutes, JobReader.read(provided, file.name(), file.hcl()));
 }
 

@@ -1,8 +1,8 @@
 package io.nonet.jobs.internal.prepare;
 
+import io.nonet.cluster.internal.Machines;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.JobNeeds;
-import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.client.nomad.Nodes;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.FileArchive;
@@ -57,6 +57,7 @@ final class JobVolumes {
             """;
 
     private final Cluster cluster;
+private final Machines machines;
     private final JobNeeds needs;
     private final KeptData data;
     private final List<GroupBlock> groups;
@@ -65,9 +66,9 @@ final class JobVolumes {
     private final List<String> madePaths = new ArrayList<>();
     private VolumeLayout layout;
 
-    private JobVolumes(Cluster cluster, AdaptedJob job, List<AdaptedJob> together, KeptData data) {
+    private JobVolumes(Cluster cluster, Machines machines, AdaptedJob job, List<AdaptedJob> together, KeptData data) {
         this.data = data;
-        this.cluster = cluster;
+        this.cluster = cluster; this.machines = machines;
         this.needs = job.file().needs();
         this.groups = job.model().groups();
         this.clients = cluster.topology().nomadClients();
@@ -81,8 +82,8 @@ final class JobVolumes {
      * @param together the jobs that will run with it
      * @throws JobFileException if a folder cannot be read, or the clients cannot have a volume in the way that was asked for
      */
-    static JobVolumes provide(Cluster cluster, AdaptedJob job, List<AdaptedJob> together, KeptData data) {
-        JobVolumes volumes = new JobVolumes(cluster, job, together, data);
+    static JobVolumes provide(Cluster cluster, Machines machines, AdaptedJob job, List<AdaptedJob> together, KeptData data) {
+        JobVolumes volumes = new JobVolumes(cluster, machines, job, together, data);
         boolean isConfigured = volumes.provideVolumes();
         volumes.providePaths();
         JobNeeds.Registry registry = volumes.needs.registry();
@@ -135,7 +136,7 @@ final class JobVolumes {
     }
 
     private void restart(JobNeeds.Registry registry) {
-        ClientRestart.run(cluster, registry);
+        ClientRestart.run(cluster, machines, registry);
         if (!names.isEmpty()) {
             layout = layout.offering(offered());
         }
@@ -162,7 +163,7 @@ final class JobVolumes {
         String folder = needs.sharingOf(name) == Sharing.SHARED ? sharedFolder(name) : Mounts.folder(name, false);
         String file = "/etc/nomad.d/own-volume-" + name + ".hcl";
         Parallel.forEach(clients, client -> {
-            Machine machine = RunningCluster.of(cluster).machines().of(client);
+            Machine machine = machines.of(client);
             if (having.contains(client)) {
                 machine.run(TIMEOUT, "cannot make " + folder, List.of("mkdir", "-p", "-m", "777", folder));
                 // HCL: in JSON Nomad does not understand nested blocks.
@@ -177,7 +178,7 @@ final class JobVolumes {
 
     private String sharedFolder(String name) {
         if (clients.size() > 1
-                && !RunningCluster.of(cluster).machines().of(clients.get(0))
+                && !machines.of(clients.get(0))
                         .exec(TIMEOUT, List.of("mountpoint", "-q", HostVolume.SHARED))
                         .succeeded()) {
             throw new JobFileException(
@@ -200,7 +201,7 @@ final class JobVolumes {
                     .toList();
             Parallel.forEach(
                     clients,
-                    client -> RunningCluster.of(cluster).machines().of(client).run(TIMEOUT, "cannot note the job's paths", command));
+                    client -> machines.of(client).run(TIMEOUT, "cannot note the job's paths", command));
         }
     }
 
@@ -213,7 +214,7 @@ final class JobVolumes {
                     List<String> link = List.of("sh", "-c", LINK, "sh", path, sharedFolder(path));
                     if (Parallel.map(
                                     clients,
-                                    client -> RunningCluster.of(cluster).machines().of(client)
+                                    client -> machines.of(client)
                                             .exec(TIMEOUT, link)
                                             .succeeded())
                             .contains(false)) {
@@ -237,7 +238,7 @@ final class JobVolumes {
                     .toList();
             Parallel.map(
                             clients,
-                            client -> RunningCluster.of(cluster).machines().of(client).run(TIMEOUT, "cannot make the job's paths", command))
+                            client -> machines.of(client).run(TIMEOUT, "cannot make the job's paths", command))
                     .stream()
                     .flatMap(String::lines)
                     .distinct()
@@ -249,7 +250,7 @@ final class JobVolumes {
         boolean isShared = folders.values().stream().allMatch(path -> path.startsWith(HostVolume.SHARED));
         Parallel.forEach(
                 folders.entrySet().stream().limit(isShared ? 1 : Long.MAX_VALUE).toList(),
-                target -> copy(given, RunningCluster.of(cluster).machines().of(target.getKey()), target.getValue()));
+                target -> copy(given, machines.of(target.getKey()), target.getValue()));
     }
 
     private void copy(Path given, Machine machine, String target) {

@@ -1,5 +1,6 @@
 package io.nonet.jobs.internal.prepare;
 
+import io.nonet.cluster.internal.Machines;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.MeshNeeds;
 import io.nonet.scenarios.workload.Polling;
@@ -12,18 +13,17 @@ import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.Cluster;
 import static java.util.Objects.requireNonNull;
-import io.nonet.cluster.internal.RunningCluster;
 /** Gives Consul the configuration entries and intentions that a job needs. */
 final class MeshSetUp {
     private MeshSetUp() {}
 
 
-    static void setUp(MeshNeeds mesh, Cluster cluster) {
+    static void setUp(MeshNeeds mesh, Cluster cluster, Machines machines) {
         // Consul refuses an entry that comes before one that it depends on.
         List<String> left = mesh.entries().keySet().stream().sorted().toList();
         while (!left.isEmpty()) {
             Map<String, String> refused = new TreeMap<>();
-            left.forEach(file -> write(mesh, cluster, file).ifPresent(why -> refused.put(file, file + ": " + why)));
+            left.forEach(file -> write(mesh, cluster, machines, file).ifPresent(why -> refused.put(file, file + ": " + why)));
             if (refused.size() == left.size()) {
                 throw new JobFileException(
                         "Consul refuses a configuration entry. " + String.join("\n", refused.values()));
@@ -35,8 +35,8 @@ final class MeshSetUp {
     }
 
 
-    private static Optional<String> write(MeshNeeds mesh, Cluster cluster, String file) {
-        Machine server = RunningCluster.of(cluster).machines().of(cluster.topology().consulServers().get(0));
+    private static Optional<String> write(MeshNeeds mesh, Cluster cluster, Machines machines, String file) {
+        Machine server = machines.of(cluster.topology().consulServers().get(0));
         String path = "/run/nonet-entry";
         server.write(List.of(new MachineFile(path, requireNonNull(mesh.entries().get(file)), 0600)));
         ExecResult result =

@@ -1,5 +1,6 @@
 package io.nonet.jobs.internal.prepare;
 
+import io.nonet.cluster.internal.Machines;
 import io.nonet.scenarios.workload.JobNeeds;
 import java.util.TreeMap;
 import io.nonet.jobs.internal.KeptData;
@@ -11,7 +12,7 @@ final class NeedsSetUp {
 
 
     /** Provides the keys, variables and the mesh's settings in a cluster, and creates the job's namespace if it is missing. */
-    static void setUp(JobNeeds needs, Cluster cluster, String namespace, KeptData data) {
+    static void setUp(JobNeeds needs, Cluster cluster, Machines machines, String namespace, KeptData data) {
         if (!namespace.equals(Namespaces.DEFAULT)
                 && !cluster.nomad().namespaces().list().contains(namespace)) {
             cluster.nomad().namespaces().create(namespace);
@@ -29,7 +30,7 @@ final class NeedsSetUp {
                 new TreeMap<>(items),
                 () -> variables.read(path).isPresent(),
                 () -> variables.put(path, items)));
-        MeshSetUp.setUp(needs.mesh(), cluster);
+        MeshSetUp.setUp(needs.mesh(), cluster, machines);
     }
 
 }

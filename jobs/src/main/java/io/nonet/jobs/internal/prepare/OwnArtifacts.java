@@ -1,8 +1,8 @@
 package io.nonet.jobs.internal.prepare;
 
+import io.nonet.cluster.internal.Machines;
 import io.nonet.jobs.internal.parse.JobRefusal;
 import io.nonet.jobs.internal.parse.JobSource;
-import io.nonet.cluster.internal.RunningCluster;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.Cluster;
@@ -59,11 +59,11 @@ final class OwnArtifacts {
     private OwnArtifacts() {}
 
     /** Copies the files that a job downloads to the clients. */
-    static void provide(Cluster cluster, AdaptedJob job) {
+    static void provide(Cluster cluster, Machines machines, AdaptedJob job) {
         for (Path file : JobSource.of(job.file()).builds().artifacts().values()) {
             if (downloads(job, file)) {
                 new Story(cluster.timeline())
-                        .step("copy " + file.getFileName() + " to the clients", () -> serve(cluster, ArtifactServer.read(file)));
+                        .step("copy " + file.getFileName() + " to the clients", () -> serve(cluster, machines, ArtifactServer.read(file)));
             }
         }
     }
@@ -90,10 +90,10 @@ final class OwnArtifacts {
         return job.model().tasks().stream().flatMap(task -> task.artifacts().stream());
     }
 
-    private static void serve(Cluster cluster, byte[] content) {
+    private static void serve(Cluster cluster, Machines machines, byte[] content) {
         String checksum = ArtifactServer.checksum(content);
         Map<Boolean, List<Machine>> byPower = cluster.topology().nomadClients().stream()
-                .map(node -> RunningCluster.of(cluster).machines().of(node))
+                .map(node -> machines.of(node))
                 .collect(Collectors.partitioningBy(Machine::isUp));
         requireNonNull(byPower.get(false))
                 .forEach(

@@ -1,6 +1,6 @@
 package io.nonet.jobs.internal.prepare;
 
-import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Finding;
 import io.nonet.observe.internal.NoteType;
 import java.util.List;
 import java.util.function.UnaryOperator;

@@ -1,7 +1,7 @@
 package io.nonet.jobs.internal.prepare;
 
+import io.nonet.cluster.internal.running.ClusterVault;
 import io.nonet.jobs.internal.model.JobReader;
-import io.nonet.cluster.internal.RunningCluster;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.nonet.client.nomad.JobSpec;
@@ -43,7 +43,7 @@ import java.util.stream.Stream;
  * @param texts of the policies that the user gave
  * @param given the secrets that the user gave
  */
-record VaultPolicies(Cluster cluster, Engines engines, Map<String, String> texts, Set<Secret> given) {
+record VaultPolicies(Cluster cluster, ClusterVault clusterVault, Engines engines, Map<String, String> texts, Set<Secret> given) {
     /** The first line of a policy to which other jobs may add. */
     private static final String MADE = "# Made by Nonet.";
 
@@ -142,7 +142,7 @@ record VaultPolicies(Cluster cluster, Engines engines, Map<String, String> texts
         // Nomad's keyring may have been rotated since the last job.
         if (VaultAccess.usesIdentities(cluster.topology())
                 && !identities.trusts(cluster.nomad().agent().signingKeys())) {
-            RunningCluster.of(cluster).clusterVault().admitNomad();
+            clusterVault.admitNomad();
         }
         String accessor = identities.accessor().orElse(NO_ACCESSOR);
         texts.forEach((name, text) -> vault().putPolicy(name, new TemplatedPolicy(text).withAccessor(accessor)));

@@ -1,10 +1,11 @@
 package io.nonet.jobs.internal.prepare;
 
+import io.nonet.cluster.internal.running.ClusterVault;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.jobs.internal.template.TemplateValues;
 import io.nonet.scenarios.workload.VaultNeeds;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.Polling;
-import io.nonet.cluster.internal.RunningCluster;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.ApiException;
@@ -47,15 +48,17 @@ final class VaultSetUp {
     private static final String GUESSED = "mounted by Nonet for secrets that no template reads";
 
     private final Cluster cluster;
+private final Machines machines;
+private final ClusterVault clusterVault;
     private final VaultClient vault;
     private final AdaptedJob job;
     private final VaultNeeds needs;
     private final JobSecrets secrets;
     private final KeptData data;
 
-    private VaultSetUp(Cluster cluster, AdaptedJob job, KeptData data) {
+    private VaultSetUp(Cluster cluster, Machines machines, ClusterVault clusterVault, AdaptedJob job, KeptData data) {
         this.data = data;
-        this.cluster = cluster;
+        this.cluster = cluster; this.machines = machines; this.clusterVault = clusterVault;
         this.vault = cluster.vault().client();
         this.job = job;
         this.needs = job.file().needs().vault();
@@ -68,9 +71,9 @@ final class VaultSetUp {
      * @param fitted the job as it will run
      * @throws JobFileException if a template would wait in vain, or Vault refuses what the user gave
      */
-    static List<String> provide(Cluster cluster, AdaptedJob job, JobSpec fitted, KeptData data) {
+    static List<String> provide(Cluster cluster, Machines machines, ClusterVault clusterVault, AdaptedJob job, JobSpec fitted, KeptData data) {
         try {
-            return job.usesVault() ? new VaultSetUp(cluster, job, data).provide(fitted) : List.of();
+            return job.usesVault() ? new VaultSetUp(cluster, machines, clusterVault, job, data).provide(fitted) : List.of();
         } catch (ApiException e) {
             throw e.status() == 400
                     ? new JobFileException(
@@ -94,7 +97,7 @@ final class VaultSetUp {
         }
         List<String> obstacles =
                 new ArrayList<>(Obstacles.ofMissing(secrets.missing(engines, secret -> secret.read(vault))));
-        obstacles.addAll(new VaultPolicies(cluster, engines, needs.policies(), given.keySet()).provide(fitted));
+        obstacles.addAll(new VaultPolicies(cluster, clusterVault, engines, needs.policies(), given.keySet()).provide(fitted));
         if (!obstacles.isEmpty()) {
             throw job.refusal(ObstacleList.ofTexts(obstacles));
         }
@@ -134,7 +137,7 @@ final class VaultSetUp {
         if (vault.policy(mark).isPresent()) {
             return;
         }
-        Machine machine = RunningCluster.of(cluster).machines().ofVault();
+        Machine machine = machines.ofVault();
         String folder = "/run/nonet-vault-setup";
         machine.write(List.of(new MachineFile(folder + "/script", script, 0600)));
         String run = "trap 'rm -rf $0' EXIT; umask 077; cd $0 && timeout $1 bash -e script >/dev/null";

@@ -2,7 +2,7 @@ package io.nonet.jobs.internal.refusals;
 
 import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.model.Origin;
-import io.nonet.observe.internal.VisibleText;
+import io.nonet.support.internal.VisibleText;
 
 /**
  * A reason why an agent with the user's own configuration ({@code --like}) would refuse a block of a job.

@@ -1,6 +1,6 @@
 package io.nonet.jobs.internal.relay;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.stream.internal.LostException;
@@ -65,7 +65,7 @@ public final class Relay implements Dialer, AutoCloseable {
     }
 
     /** Returns once it answers. A cluster can have several at once. */
-    public static Relay start(Cluster cluster) {
+    public static Relay start(Cluster cluster, Machines machines) {
         Optional<Subnet> subnet = cluster.topology().subnet();
         // The gateway is the engine's host.
         Relay relay = new Relay(
@@ -73,11 +73,11 @@ public final class Relay implements Dialer, AutoCloseable {
                 address -> subnet.filter(own ->
                                         own.contains(address) && !own.gateway().equals(address))
                                 .isPresent()
-                        || RunningCluster.of(cluster).machines().all().stream()
+                        || machines.all().stream()
                                 .anyMatch(machine -> machine.address().equals(address)));
-        relay.goThrough(RunningCluster.of(cluster).machines().all().stream()
+        relay.goThrough(machines.all().stream()
                 .findFirst()
-                .orElseGet(() -> RunningCluster.of(cluster).machines().of(cluster.topology().nodes().getFirst())));
+                .orElseGet(() -> machines.of(cluster.topology().nodes().getFirst())));
         return relay;
     }
 
@@ -87,9 +87,9 @@ public final class Relay implements Dialer, AutoCloseable {
     }
 
     /** Opens new connections through another node if they go through this one, which is about to lose power. */
-    public void leave(Cluster cluster, NodeSpec node) {
+    public void leave(Machines machines, NodeSpec node) {
         if (host.equals(Optional.of(node))) {
-            RunningCluster.of(cluster).machines().all().stream()
+            machines.all().stream()
                     .filter(other -> !other.node().equals(node))
                     .findFirst()
                     .ifPresent(this::goThrough);
@@ -97,8 +97,8 @@ public final class Relay implements Dialer, AutoCloseable {
     }
 
     /** Connects again, after its node was off. */
-    public void restart(Cluster cluster) {
-        host.map(node -> RunningCluster.of(cluster).machines().of(node)).ifPresent(this::goThrough);
+    public void restart(Machines machines) {
+        host.map(node -> machines.of(node)).ifPresent(this::goThrough);
     }
 
     /** How many connections it has failed, for whichever client. */

@@ -1,5 +1,6 @@
 package io.nonet.jobs.internal.render;
 
+import io.nonet.jobs.internal.model.TemplateLanguage;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;

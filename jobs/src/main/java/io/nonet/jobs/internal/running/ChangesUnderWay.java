@@ -1,6 +1,5 @@
 package io.nonet.jobs.internal.running;
 
-import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.client.ApiUnreachableException;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.Deployment;
@@ -56,7 +55,7 @@ final class ChangesUnderWay {
 
     /** The first change that is under way, in words. There is none while all of Nomad's servers are down, or a fault silences them. */
     Optional<String> underWay() {
-        boolean hasFaults = !RunningCluster.of(job.cluster()).directory().activeFaults().isEmpty();
+        boolean hasFaults = !job.cluster().directory().activeFaults().isEmpty();
         NomadClient nomad = job.cluster().nomad().inNamespace("*").withCallTimeout(CALL_LIMIT);
         try {
             return look(hasFaults || nomad.stale().status().leader().isEmpty() ? nomad.stale() : nomad);
@@ -112,7 +111,7 @@ final class ChangesUnderWay {
             return Optional.of("waits for Nomad's scheduler");
         }
         boolean lacksRoom = !JobVersion.unplaced(evaluations).isEmpty();
-        ClientView faults = ClientView.ofFaults(job.cluster(), job.model());
+        ClientView faults = ClientView.ofFaults(job.cluster(), job.cluster().machines(), job.model());
         return allocations.stream()
                 .filter(one -> !one.isEnded() && !one.clientStatus().equals("unknown") && faults.canReport(one))
                 .flatMap(one -> move(

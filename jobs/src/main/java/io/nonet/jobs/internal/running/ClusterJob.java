@@ -1,5 +1,6 @@
 package io.nonet.jobs.internal.running;
 
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.JobFileException;
@@ -45,7 +46,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A job as it was submitted to a cluster. Its waits, its health and its tasks each have a class of their own. */
 public final class ClusterJob implements SubmittedJob {
-    private final Cluster cluster;
+    private final RunningCluster cluster;
     private final JobSpec spec;
 
     /** What Nonet has read from {@link #spec}. */
@@ -57,7 +58,7 @@ public final class ClusterJob implements SubmittedJob {
     }
 
     public ClusterJob(Cluster cluster, JobSpec spec, JobModel model) {
-        this.cluster = requireNonNull(cluster, "cluster");
+        this.cluster = RunningCluster.of(requireNonNull(cluster, "cluster"));
         this.spec = requireNonNull(spec, "spec");
         this.model = model;
     }
@@ -174,7 +175,7 @@ public ServiceTraffic traffic(TrafficRequest request, Duration limit) {
     private ServiceTraffic traffic(TrafficRequest request, JobWaits waits, Duration limit) {
         String service = ChosenService.serviceIn(request, model);
         waits.passing(service, request, limit);
-        ServiceTraffic traffic = TrafficSender.discovering(cluster, service, request, Optional.of(this));
+        ServiceTraffic traffic = TrafficSender.discovering(cluster, cluster.machines(), service, request, Optional.of(this));
         try {
             Polling.await("an answer of " + service, Polling.SOON)
                     .until(() -> !traffic.requests().isEmpty());
@@ -193,7 +194,7 @@ public String id() {
 
 
 @Override
-public Cluster cluster() {
+public RunningCluster cluster() {
         return cluster;
     }
 
@@ -398,7 +399,7 @@ public List<Allocation> allocations() {
 
 @Override
 public List<Allocation> running() {
-        ClientView faults = ClientView.ofFaults(cluster, model);
+        ClientView faults = ClientView.ofFaults(cluster, cluster.machines(), model);
         return allocations().stream()
                 .filter(one -> one.isMeantToRunAndDoes() && !faults.isOff(one))
                 .toList();
@@ -408,7 +409,7 @@ public List<Allocation> running() {
 @Override
 public Set<String> runningIds() {
         List<Allocation> running = running();
-        ClientView view = new ClientView(cluster, model, running);
+        ClientView view = new ClientView(cluster, cluster.machines(), model, running);
         return running.stream()
                 .filter(one -> view.whyNotRunning(one).isEmpty())
                 .map(Allocation::id)

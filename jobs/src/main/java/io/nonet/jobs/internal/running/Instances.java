@@ -1,6 +1,6 @@
 package io.nonet.jobs.internal.running;
 
-import io.nonet.chaos.internal.workload.RepeatedWork;
+import io.nonet.cluster.internal.RepeatedWork;
 import io.nonet.client.ClientException;
 import io.nonet.client.consul.Answer;
 import io.nonet.client.consul.BlockingQuery;

@@ -1,6 +1,6 @@
 package io.nonet.jobs.internal.running;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import java.time.Duration;
 import java.util.Optional;
 import io.nonet.jobs.internal.KeptData;
@@ -14,7 +14,7 @@ import io.nonet.scenarios.workload.JobFile;
 public final class JobDeployer implements RunningJob.Factory {
 @Override
 public RunningJob deploy(Cluster cluster, JobFile file, Optional<Duration> limit) {
-JobSubmitter submitter = new JobSubmitter(cluster);
+JobSubmitter submitter = new JobSubmitter(RunningCluster.of(cluster));
 PlannedJob planned = submitter.prepare(file, KeptData.NONE);
 if (planned.endsByItself()) {
 throw new JobFileException(file.name() + ": a batch job has no deployment; use RunningJob.run and awaitCompletion");
@@ -26,14 +26,14 @@ return job;
 }
 
 @Override
-public RunningJob run(Cluster cluster, JobFile file) { return run(cluster, new JobSubmitter(cluster).prepare(file, KeptData.NONE).spec()); }
+public RunningJob run(Cluster cluster, JobFile file) { return run(cluster, new JobSubmitter(RunningCluster.of(cluster)).prepare(file, KeptData.NONE).spec()); }
 
 @Override
 public RunningJob runKeepingData(Cluster cluster, JobFile file) {
 KeptData data = KeptData.of(RunningCluster.of(cluster).directory(), file.needs().consulKeys().keySet(), file.needs().nomadVariables().keySet());
-return run(cluster, new JobSubmitter(cluster).prepare(file, data).spec());
+return run(cluster, new JobSubmitter(RunningCluster.of(cluster)).prepare(file, data).spec());
 }
 
 @Override
-public RunningJob run(Cluster cluster, JobSpec spec) { return new ClusterJob(cluster, new JobSubmitter(cluster).submit(spec)); }
+public RunningJob run(Cluster cluster, JobSpec spec) { return new ClusterJob(cluster, new JobSubmitter(RunningCluster.of(cluster)).submit(spec)); }
 }

@@ -82,7 +82,7 @@ record JobHealth(SubmittedJob job) {
                 .map(completion)
                 .toList();
         // The servers report their allocations as healthy for some more seconds.
-        ClientView faults = ClientView.ofFaults(job.cluster(), job.model());
+        ClientView faults = ClientView.ofFaults(job.cluster(), job.cluster().machines(), job.model());
         return job.allocations().stream()
                 .map(allocation -> allocation.isRunning() && faults.isOff(allocation)
                         ? new AllocationHealth(allocation, List.of("its machine is off"))

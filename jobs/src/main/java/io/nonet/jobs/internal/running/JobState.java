@@ -97,7 +97,7 @@ public record JobState(
                 .toList();
         List<Allocation> instances =
                 live().stream().map(AllocationHealth::allocation).toList();
-        ClientView view = new ClientView(job.cluster(), version.model(), relevant);
+        ClientView view = new ClientView(job.cluster(), job.cluster().machines(), version.model(), relevant);
         for (Allocation one : relevant) {
             Optional<String> lack = instances.contains(one)
                     ? view.whyNotServing(one)

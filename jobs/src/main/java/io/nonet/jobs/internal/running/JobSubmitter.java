@@ -1,8 +1,8 @@
 package io.nonet.jobs.internal.running;
 
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.jobs.internal.KeptData;
 import io.nonet.cluster.internal.LateChecks;
-import io.nonet.cluster.Cluster;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.health.JobVersion;
 import io.nonet.client.nomad.JobSubmission;
@@ -11,7 +11,7 @@ import io.nonet.jobs.internal.prepare.PlannedJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.jobs.internal.prepare.JobGaps;
 /** Hands the jobs of a test to Nomad. */
-record JobSubmitter(Cluster cluster) {
+record JobSubmitter(RunningCluster cluster) {
 /** Prepares the cluster for a job. What that leaves untested becomes a gap, which lets the test not pass. */
 PlannedJob prepare(JobFile file, KeptData data) {
 PlannedJob planned = new JobPreparation(cluster).prepare(file, data);

@@ -180,7 +180,7 @@ public final class JobWait {
     }
 
     private Optional<SchedulerStall> isolatedCopy(JobState state) {
-        ClientView faults = ClientView.ofFaults(job.cluster(), state.version().model());
+        ClientView faults = ClientView.ofFaults(job.cluster(), job.cluster().machines(), state.version().model());
         return state.allocations().stream()
                 .filter(one ->
                         withChecks && one.clientStatus().matches("lost|unknown") && !without.contains(one.nodeName()))

@@ -216,7 +216,7 @@ public record JobWaits(SubmittedJob job, Limit limitBy) {
             List<Allocation> running = state.allocations().stream()
                     .filter(one -> state.version().has(one) && one.isMeantToRunAndDoes())
                     .toList();
-            ClientView view = new ClientView(job.cluster(), state.version().model(), running);
+            ClientView view = new ClientView(job.cluster(), job.cluster().machines(), state.version().model(), running);
             Predicate<Allocation> runs =
                     one -> running.contains(one) && view.whyNotRunning(one).isEmpty();
             return state.allocations().stream()

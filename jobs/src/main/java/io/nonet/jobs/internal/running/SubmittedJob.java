@@ -1,5 +1,6 @@
 package io.nonet.jobs.internal.running;
 
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.jobs.internal.health.JobVersion;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.scenarios.workload.RunningJob;
@@ -12,4 +13,7 @@ JobModel model();
 
 /** The same job, with the settings of one of its versions. */
 SubmittedJob inVersion(JobVersion version);
+
+@Override
+RunningCluster cluster();
 }

@@ -1,5 +1,6 @@
 package io.nonet.jobs.internal.running;
 
+import io.nonet.cluster.internal.Machines;
 import io.nonet.scenarios.workload.Answered;
 import io.nonet.scenarios.workload.ServiceTraffic;
 import io.nonet.scenarios.workload.TrafficRequest;
@@ -8,7 +9,7 @@ import static io.nonet.scenarios.workload.Polling.SOON;
 import static io.nonet.scenarios.workload.Polling.await;
 import static java.util.Objects.requireNonNull;
 
-import io.nonet.chaos.internal.workload.RepeatedWork;
+import io.nonet.cluster.internal.RepeatedWork;
 import io.nonet.client.ClientException;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
@@ -152,8 +153,8 @@ public final class TrafficSender implements ServiceTraffic {
     }
 
     /** Like {@link #discovering(Cluster, String, String)}, with the path {@code /}. */
-    public static TrafficSender discovering(Cluster cluster, String service) {
-        return discovering(cluster, service, "/");
+    public static TrafficSender discovering(Cluster cluster, Machines machines, String service) {
+        return discovering(cluster, machines, service, "/");
     }
 
     /**
@@ -162,16 +163,16 @@ public final class TrafficSender implements ServiceTraffic {
      * @param service the name in Consul; without a healthy instance the first requests fail
      * @param path the path to request, such as {@code /health}
      */
-    public static TrafficSender discovering(Cluster cluster, String service, String path) {
-        return discovering(cluster, service, TrafficRequest.of("GET", path), Optional.empty());
+    public static TrafficSender discovering(Cluster cluster, Machines machines, String service, String path) {
+        return discovering(cluster, machines, service, TrafficRequest.of("GET", path), Optional.empty());
     }
 
     static TrafficSender discovering(
-            Cluster cluster, String service, TrafficRequest request, Optional<SubmittedJob> job) {
+            Cluster cluster, Machines machines, String service, TrafficRequest request, Optional<SubmittedJob> job) {
         cluster.timeline().keepSecret(request.secrets());
         Instances instances = Instances.follow(cluster.consul(), service, cluster.timeline());
         TrafficSender traffic = inTurns(
-                cluster,
+                cluster, machines,
                 service,
                 request,
                 () -> instances.now().stream()
@@ -189,7 +190,7 @@ public final class TrafficSender implements ServiceTraffic {
     }
 
     /** Like {@link #discovering(Cluster, String)}, for a service with checks and the provider {@code nomad}. */
-    public static TrafficSender discoveringInNomad(Cluster cluster, String service) {
+    public static TrafficSender discoveringInNomad(Cluster cluster, Machines machines, String service) {
         NomadService listed = new NomadService(service, instance -> true);
         AtomicReference<List<Instance>> passing = new AtomicReference<>(List.of());
         Runnable lookUp = () -> {
@@ -199,12 +200,12 @@ public final class TrafficSender implements ServiceTraffic {
         };
         lookUp.run();
         RepeatedWork polling = RepeatedWork.start(LOOKUP_PAUSE, List.of(lookUp));
-        return inTurns(cluster, service, TrafficRequest.GET, () -> requireNonNull(passing.get()), polling::close);
+        return inTurns(cluster, machines, service, TrafficRequest.GET, () -> requireNonNull(passing.get()), polling::close);
     }
 
     /** Starts clients that ask one instance after the other, through a relay to the cluster's network. */
     private static TrafficSender inTurns(
-            Cluster cluster,
+            Cluster cluster, Machines machines,
             String service,
             TrafficRequest request,
             Supplier<List<Instance>> passing,
@@ -218,7 +219,7 @@ public final class TrafficSender implements ServiceTraffic {
         };
         Relay relay;
         try {
-            relay = Relay.start(cluster);
+            relay = Relay.start(cluster, machines);
         } catch (RuntimeException | Error e) {
             stopLookups.run();
             throw e;

@@ -1,7 +1,7 @@
 package io.nonet.jobs.internal.standin;
 
+import io.nonet.cluster.internal.Machines;
 import io.nonet.jobs.internal.model.JobReader;
-import io.nonet.cluster.internal.RunningCluster;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.chaos.internal.ProgramImage;
@@ -55,7 +55,7 @@ public final class StandIns {
     public static final String IMAGE = "nonet-stand-in:1";
 
     /** Below {@code /usr}, which the driver {@code exec} gives its tasks. */
-    static final String PROGRAM = "/usr/local/lib/nonet/stand-in";
+    public static final String PROGRAM = "/usr/local/lib/nonet/stand-in";
 
     private static final String SUCCEEDS = "/usr/bin/true";
     /** On a busy host, Docker needs more than the usual timeout of a second just to start a script. */
@@ -110,10 +110,10 @@ public final class StandIns {
     }
 
     /** Gives the clients the script, its certificate and its image. */
-    public static void install(Cluster cluster) {
+    public static void install(Cluster cluster, Machines machines) {
         String script = Resources.text(StandIns.class, "stand-in");
         Parallel.forEach(cluster.topology().nomadClients(), client -> {
-            Machine machine = RunningCluster.of(cluster).machines().of(client);
+            Machine machine = machines.of(client);
             // The image is made anew whenever the script has another time.
             if (!machine.exec(Duration.ofSeconds(30), List.of("cat", PROGRAM))
                     .stdout()
@@ -133,9 +133,9 @@ public final class StandIns {
     }
 
     /** Gives the clients' Docker engines the image; after {@link #install}. */
-    public static void loadImage(Cluster cluster) {
+    public static void loadImage(Cluster cluster, Machines machines) {
         ProgramImage.load(
-                cluster,
+                cluster, machines,
                 IMAGE,
                 PROGRAM,
                 PROGRAM + ".pem",
@@ -314,7 +314,7 @@ public final class StandIns {
     }
 
     /** Returns the task's own stop signal, and the usual ones unless a template sends them. */
-    static String stopSignals(TaskBlock task) {
+    public static String stopSignals(TaskBlock task) {
         Set<String> signals = new TreeSet<>(List.of("SIGINT", "SIGTERM"));
         task.templates()
                 .forEach(template -> signals.remove(template.changeSignal().toUpperCase(Locale.ROOT)));

@@ -1,9 +1,9 @@
 package io.nonet.jobs.internal.steps;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.AgentSystems;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.cluster.internal.AgentSystem;
+import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.AgentTimers;
 import io.nonet.junit.Story;
@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 /** Tells whether Nomad's leader has heard from clients. A leader that has not waits minutes before it gives one up. */
 public final class Heartbeats {
     private final Cluster cluster;
+private final AgentSystems systems;
     private final AgentTimers timers;
     private final Story story;
     private long term;
@@ -23,10 +24,10 @@ public final class Heartbeats {
     private long termSeenAt;
 
     /** Remembers the leader's term. */
-    public Heartbeats(Cluster cluster, Story story) {
-        this.cluster = cluster;
+    public Heartbeats(Cluster cluster, AgentSystems systems, Story story) {
+        this.cluster = cluster; this.systems = systems;
         this.story = story;
-        this.timers = RunningCluster.of(cluster).systems().nomad().timers();
+        this.timers = systems.nomad().timers();
         remember(awaitTerm());
     }
 
@@ -66,7 +67,7 @@ public final class Heartbeats {
 
     /** The current term; fails if the servers do not agree on a leader. */
     public long readTerm() {
-        AgentSystem nomad = RunningCluster.of(cluster).systems().nomad();
+        AgentSystem nomad = systems.nomad();
         return nomad.raft(nomad.leader()).term();
     }
 

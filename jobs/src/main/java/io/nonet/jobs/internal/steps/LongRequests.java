@@ -1,5 +1,6 @@
 package io.nonet.jobs.internal.steps;
 
+import io.nonet.cluster.internal.Machines;
 import io.nonet.scenarios.workload.Answered;
 import io.nonet.jobs.internal.running.ServiceClient;
 import io.nonet.scenarios.workload.Polling;
@@ -45,8 +46,8 @@ public final class LongRequests implements AutoCloseable {
      * @param passing instances that Nomad has registered
      * @param path the path to request from each
      */
-    public static LongRequests begin(Cluster cluster, List<ServiceInstance> passing, String path) {
-        LongRequests requests = new LongRequests(Relay.start(cluster));
+    public static LongRequests begin(Cluster cluster, Machines machines, List<ServiceInstance> passing, String path) {
+        LongRequests requests = new LongRequests(Relay.start(cluster, machines));
         try {
             passing.forEach(instance -> requests.send(cluster.timeline(), instance, path));
             return requests;

@@ -7,7 +7,7 @@ import io.nonet.cluster.internal.OwnServices;
 import static java.util.stream.Collectors.toMap;
 import static java.util.stream.Collectors.toSet;
 
-import io.nonet.chaos.internal.workload.RepeatedWork;
+import io.nonet.cluster.internal.RepeatedWork;
 import io.nonet.client.ClientException;
 import io.nonet.client.Member;
 import io.nonet.client.consul.ConsulClient;

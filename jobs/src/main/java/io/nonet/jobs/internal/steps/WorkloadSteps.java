@@ -1,5 +1,6 @@
 package io.nonet.jobs.internal.steps;
 
+import io.nonet.cluster.internal.Machines;
 import io.nonet.scenarios.workload.Answered;
 import io.nonet.jobs.internal.running.JobWait;
 import io.nonet.scenarios.workload.RunningJob;
@@ -33,15 +34,15 @@ import java.util.stream.Collectors;
  *
  * <p>From {@link #begin} on Nomad and Consul are {@linkplain NomadConsulComparison compared}; {@link #close} checks that they agreed.
  */
-public record WorkloadSteps(Cluster cluster, Story story, NomadConsulComparison comparison)
+public record WorkloadSteps(Cluster cluster, Machines machines, Story story, NomadConsulComparison comparison)
         implements ClusterStory, AutoCloseable {
     /** About two seconds of traffic. */
     public static final int ENOUGH_ANSWERS = 100;
     /** Failed requests in a message. */
     private static final int SHOWN = 5;
 
-    public static WorkloadSteps begin(Cluster cluster, Story story) {
-        return new WorkloadSteps(cluster, story, NomadConsulComparison.watch(cluster));
+    public static WorkloadSteps begin(Cluster cluster, Machines machines, Story story) {
+        return new WorkloadSteps(cluster, machines, story, NomadConsulComparison.watch(cluster));
     }
 
     /** Runs one of the jobs in this artifact, and waits until this number of allocations is healthy. */
@@ -91,7 +92,7 @@ public record WorkloadSteps(Cluster cluster, Story story, NomadConsulComparison 
 
     /** Starts clients that request {@code /} from a service in Consul, and waits for enough answers. */
     public ServiceTraffic askFor(String service) {
-        return startClients(service, () -> TrafficSender.discovering(cluster, service));
+        return startClients(service, () -> TrafficSender.discovering(cluster, machines, service));
     }
 
     private ServiceTraffic startClients(String what, Supplier<ServiceTraffic> start) {

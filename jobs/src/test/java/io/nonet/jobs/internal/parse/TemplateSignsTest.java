@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.model.Obstacle;
-import io.nonet.jobs.internal.render.TemplateLanguage;
+import io.nonet.jobs.internal.model.TemplateLanguage;
 import io.nonet.jobs.testing.TestingJob;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

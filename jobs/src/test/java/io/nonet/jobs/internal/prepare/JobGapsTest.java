@@ -10,7 +10,7 @@ import io.nonet.cluster.internal.TopologyText;
 import io.nonet.jobs.internal.mistakes.LostBehaviour;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.testing.TestingJob;
-import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Finding;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;

@@ -1,5 +1,6 @@
 package io.nonet.jobs.internal.render;
 
+import io.nonet.jobs.internal.model.TemplateLanguage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.nonet.reports.internal.html;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.observe.Observation.JobTried;
-import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Finding;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -53,7 +53,7 @@ public record DependencyGraph(List<Box> boxes, List<Arrow> arrows) {
     }
 
     public static DependencyGraph of(List<JobTried> results) {
-        Map<JobTried.Call, List<String>> verdicts = new LinkedHashMap<>();
+        Map<Finding.Call, List<String>> verdicts = new LinkedHashMap<>();
         results.forEach(result -> result.findings()
                 .forEach(finding -> finding.call()
                         .ifPresent(call -> verdicts.computeIfAbsent(call, any -> new ArrayList<>())
@@ -76,7 +76,7 @@ public record DependencyGraph(List<Box> boxes, List<Arrow> arrows) {
     }
 
     /** Places its callers first. One that is on the way already closes a circle, and does not count. */
-    private static Box place(String name, Set<JobTried.Call> calls, Map<String, Box> boxes, Set<String> onTheWay) {
+    private static Box place(String name, Set<Finding.Call> calls, Map<String, Box> boxes, Set<String> onTheWay) {
         if (!boxes.containsKey(name)) {
             onTheWay.add(name);
             int x = calls.stream()

@@ -1,7 +1,7 @@
 package io.nonet.reports.internal.html;
 
 import io.nonet.observe.Observation.Promised;
-import io.nonet.reports.model.Narrative;
+import io.nonet.reports.summary.internal.Narrative;
 import io.nonet.reports.model.RunReport;
 import io.nonet.reports.model.RunReport.BoundedMeasurement;
 import io.nonet.reports.model.internal.Words;

@@ -5,7 +5,7 @@ import gg.jte.TemplateEngine;
 import gg.jte.TemplateOutput;
 import gg.jte.html.OwaspHtmlTemplateOutput;
 import gg.jte.output.StringOutput;
-import io.nonet.observe.internal.VisibleText;
+import io.nonet.support.internal.VisibleText;
 import io.nonet.reports.model.RunReport;
 import io.nonet.reports.model.internal.Words;
 import java.io.IOException;

@@ -2,10 +2,10 @@ package io.nonet.reports.internal.html;
 
 import io.nonet.observe.Diagnosis;
 import io.nonet.observe.Observation.JobTried;
-import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.Advice;
 import io.nonet.observe.Observation.JobTried.Details;
-import io.nonet.observe.Observation.JobTried.Finding;
-import io.nonet.observe.Observation.JobTried.Location;
+import io.nonet.observe.Finding;
+import io.nonet.observe.Location;
 import io.nonet.observe.Observation.JobTried.Single;
 import io.nonet.observe.Verdict;
 import io.nonet.reports.model.RunReport;

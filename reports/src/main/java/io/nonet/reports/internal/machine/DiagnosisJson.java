@@ -6,11 +6,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.observe.Diagnosis;
 import io.nonet.observe.Diagnosis.Evidence;
 import io.nonet.observe.Diagnosis.Problem;
-import io.nonet.observe.Observation.JobTried;
-import io.nonet.observe.Observation.JobTried.Advice;
-import io.nonet.observe.Observation.JobTried.Finding;
-import io.nonet.observe.Observation.JobTried.Location;
-import io.nonet.observe.Observation.JobTried.Subject;
+import io.nonet.observe.Advice;
+import io.nonet.observe.Finding;
+import io.nonet.observe.Location;
+import io.nonet.observe.Subject;
 import io.nonet.reports.model.internal.ProblemWords;
 import io.nonet.reports.model.internal.Words;
 import java.time.Duration;
@@ -60,8 +59,8 @@ public final class DiagnosisJson {
                 .put("id", finding.id())
                 .put("kind", finding.kind())
                 .put("text", finding.text())
-                .put("from", finding.call().map(JobTried.Call::from).orElse(null))
-                .put("to", finding.call().map(JobTried.Call::to).orElse(null))
+                .put("from", finding.call().map(Finding.Call::from).orElse(null))
+                .put("to", finding.call().map(Finding.Call::to).orElse(null))
                 .put("seconds", seconds(finding.duration()))
                 .setAll(location(finding.location())));
         return list;

@@ -5,8 +5,8 @@ import static java.util.stream.Collectors.toList;
 
 import io.nonet.observe.Observation.Measurement;
 import io.nonet.observe.TimedObservation;
-import io.nonet.observe.internal.VisibleText;
-import io.nonet.reports.model.Narrative;
+import io.nonet.support.internal.VisibleText;
+import io.nonet.reports.summary.internal.Narrative;
 import io.nonet.reports.model.RunReport;
 import io.nonet.reports.model.RunReport.CheckResult;
 import io.nonet.reports.model.RunReport.Failure;

@@ -1,10 +1,11 @@
 package io.nonet.reports.internal.machine;
 
+import io.nonet.reports.model.internal.RunTitle;
 import io.nonet.observe.Observation.Placed;
 import io.nonet.observe.Observation.Promised;
-import io.nonet.observe.internal.VisibleText;
+import io.nonet.support.internal.VisibleText;
 import io.nonet.reports.model.ClusterOutcome;
-import io.nonet.reports.model.Narrative;
+import io.nonet.reports.summary.internal.Narrative;
 import io.nonet.reports.model.RunReport;
 import io.nonet.reports.model.RunReport.BoundedMeasurement;
 import io.nonet.reports.model.RunReport.Failure;
@@ -46,7 +47,7 @@ public final class Markdown {
         out.append("| | run | took | checks | why |\n|---|---|---:|---:|---|\n");
         for (UnreadableRun run : unreadable) {
             String problem = run.problem().strip().lines().findFirst().orElse("");
-            out.append("| ⚠️ " + UnreadableRun.WORD + " | " + text(Narrative.title(run.name(), Optional.empty()))
+            out.append("| ⚠️ " + UnreadableRun.WORD + " | " + text(RunTitle.title(run.name(), Optional.empty()))
                     + " | | | " + text(problem) + " |\n");
         }
         List<RunReport> worstFirst = runs.stream().sorted(RunReport.WORST_FIRST).toList();

@@ -1,5 +1,6 @@
 package io.nonet.reports.internal.machine;
 
+import io.nonet.reports.summary.internal.Narrative;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -10,7 +11,7 @@ import io.nonet.observe.Observation.Promised;
 import io.nonet.observe.Observation.RunStarted;
 import io.nonet.observe.Observation.StockDifference;
 import io.nonet.observe.TimedObservation;
-import io.nonet.observe.internal.VisibleText;
+import io.nonet.support.internal.VisibleText;
 import io.nonet.reports.model.ClusterOutcome;
 import io.nonet.reports.model.FaultReport;
 import io.nonet.reports.model.RequestStats.Counts;
@@ -18,7 +19,6 @@ import io.nonet.reports.model.RunReport;
 import io.nonet.reports.model.RunReport.CheckResult;
 import io.nonet.reports.model.RunReport.StepTime;
 import io.nonet.reports.model.TypedCommand;
-import io.nonet.reports.model.internal.RehearsalSummary;
 import java.util.List;
 
 /** Writes runs as JSON; see {@code docs/formats.md} and the schema {@code summary.schema.json}. */
@@ -68,7 +68,7 @@ public final class SummaryJson {
         if (!run.diagnosis().problems().isEmpty()) {
             json.set("problems", DiagnosisJson.problems(run.diagnosis()));
         }
-        RehearsalSummary.of(run).ifPresent(rehearsal -> json.set("rehearsal", rehearsal.json()));
+        Narrative.rehearsal(run).ifPresent(rehearsal -> json.set("rehearsal", rehearsal.json()));
         if (run.ending().skipped()) {
             json.put("skipped", true);
         }

@@ -3,9 +3,8 @@ package io.nonet.reports.model.internal;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.observe.Observation.JobTried;
-import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Finding;
 import io.nonet.observe.Verdict;
-import io.nonet.reports.model.RunReport;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,13 +23,15 @@ import java.util.stream.Stream;
  */
 public record RehearsalSummary(
         Verdict verdict, String reason, List<JobTried> tried, List<Finding> otherFindings, boolean hasStandIns) {
-    private static final String CHANGE = "change";
-    private static final String WAY_BACK = "way-back";
-    private static final String FURTHER_STEP = "further-step";
-    private static final String NOT_BACK = "not-back";
 
     /** The last line of the reason of a round in which a step has failed. Run files have it in these words, older ones with a number. */
     private static final Pattern FAILED_STEP = Pattern.compile("(?m)^It showed at (?:this step|step \\d+): (.*)\\.$");
+
+
+    public static final String CHANGE = "change";
+    private static final String WAY_BACK = "way-back";
+    private static final String FURTHER_STEP = "further-step";
+    private static final String NOT_BACK = "not-back";
 
     /**
      * The steps of a round, which end with the one that has failed, if any did.
@@ -39,33 +40,6 @@ public record RehearsalSummary(
      * @param failed the number of the step at which the problem showed, counted from 1
      */
     public record Runbook(String title, List<String> steps, Optional<Integer> failed) {}
-
-    /** Empty if the run is no rehearsal, or has no end. */
-    public static Optional<RehearsalSummary> of(RunReport run) {
-        List<Finding> others = run.diagnosis().problems().stream()
-                .flatMap(problem -> problem.evidence().stream())
-                .flatMap(seen -> seen.findings().stream())
-                .toList();
-        return run.ending()
-                .verdict()
-                .map(verdict -> new RehearsalSummary(
-                        verdict,
-                        run.ending().reason(),
-                        run.tried(),
-                        others,
-                        run.tried().stream().anyMatch(one -> one.has("stand-ins"))))
-                .filter(summary -> !summary.round(CHANGE).isEmpty() || summary.isRefusedChange());
-    }
-
-    /** The name of the step at which a round has failed. */
-    public static Optional<String> failedStep(JobTried tried) {
-        return failure(List.of(tried)).map(step -> step.group(1));
-    }
-
-    private static Optional<MatchResult> failure(List<JobTried> round) {
-        return problem(round)
-                .flatMap(words -> FAILED_STEP.matcher(words).results().reduce((early, late) -> late));
-    }
 
     /** Returns a text such as {@code not safe}, {@code safe, with further steps} or {@code safe, with stand-ins}. */
     public String result() {
@@ -85,17 +59,8 @@ public record RehearsalSummary(
         return problem(round(CHANGE)).isEmpty() ? "not safe, since there is no way back" : "not safe";
     }
 
-    private boolean isRefusedChange() {
+    public boolean isRefusedChange() {
         return otherFindings.stream().anyMatch(finding -> finding.is("unsafe-change"));
-    }
-
-    /** Why the change is not safe, with the settings behind that, or why this is not known. Empty if only the way back has a problem. */
-    public Optional<String> problem() {
-        return problem(round(CHANGE))
-                .map(words -> lastingOutage() + words)
-                .or(() -> Optional.of(reason)
-                        .filter(any -> verdict != Verdict.PASSED
-                                && problem(round(WAY_BACK)).isEmpty()));
     }
 
     /** A line if requests have still failed when the change was taken back. */
@@ -188,12 +153,31 @@ public record RehearsalSummary(
                         failure(round).map(any -> (int) text.lines().count())));
     }
 
-    private List<JobTried> round(String label) {
+    public List<JobTried> round(String label) {
         return tried.stream().filter(one -> one.disturbance().equals(label)).toList();
     }
 
+    private static List<String> notes(List<JobTried> round, String id) {
+        return round.stream()
+                .flatMap(one -> one.findings().stream())
+                .filter(finding -> finding.is(id))
+                .map(Finding::text)
+                .distinct()
+                .toList();
+    }
+
+
+    /** Why the change is not safe, with the settings behind that, or why this is not known. Empty if only the way back has a problem. */
+    public Optional<String> problem() {
+        return problem(round(CHANGE))
+                .map(words -> lastingOutage() + words)
+                .or(() -> Optional.of(reason)
+                        .filter(any -> verdict != Verdict.PASSED
+                                && problem(round(WAY_BACK)).isEmpty()));
+    }
+
     /** Empty if all jobs have passed. Otherwise all failures of all jobs: requests that still fail, the failed step, and the rest. */
-    private static Optional<String> problem(List<JobTried> round) {
+    public static Optional<String> problem(List<JobTried> round) {
         List<String> order = List.of(NOT_BACK, "unsafe-change", "no-way-back");
         Set<String> texts = new LinkedHashSet<>();
         order.forEach(id -> texts.addAll(notes(round, id)));
@@ -217,12 +201,14 @@ public record RehearsalSummary(
                 .findFirst();
     }
 
-    private static List<String> notes(List<JobTried> round, String id) {
-        return round.stream()
-                .flatMap(one -> one.findings().stream())
-                .filter(finding -> finding.is(id))
-                .map(Finding::text)
-                .distinct()
-                .toList();
+    public static Optional<MatchResult> failure(List<JobTried> round) {
+        return problem(round)
+                .flatMap(words -> FAILED_STEP.matcher(words).results().reduce((early, late) -> late));
     }
+
+    /** The name of the step at which a round has failed. */
+    public static Optional<String> failedStep(JobTried tried) {
+        return failure(List.of(tried)).map(step -> step.group(1));
+    }
+
 }

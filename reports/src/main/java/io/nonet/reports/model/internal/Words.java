@@ -1,5 +1,6 @@
 package io.nonet.reports.model.internal;
 
+import io.nonet.observe.Observation.Fault;
 import io.nonet.observe.Bound;
 import io.nonet.observe.ClusterSystem;
 import io.nonet.observe.Observation.Check;
@@ -8,7 +9,7 @@ import io.nonet.observe.Observation.NodeRegistered;
 import io.nonet.observe.Observation.NodeState;
 import io.nonet.observe.Observation.Placed;
 import io.nonet.observe.Observation.StockDifference;
-import io.nonet.observe.internal.VisibleText;
+import io.nonet.support.internal.VisibleText;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.Instant;
@@ -24,6 +25,17 @@ import java.util.stream.Stream;
 
 /** Turns recorded names, numbers and units into text for people. */
 public final class Words {
+    public static final int MAX_LENGTH = 300;
+
+    private static final Pattern FIRST_WORD = Pattern.compile("^\\p{Ll}\\p{L}*(?=[ :,]|$)");
+
+    private static final Pattern END_OF_SENTENCE = Pattern.compile("[.:!?…]$");
+
+
+    /** The name of the failure of a run that did not pass, though nothing else failed. */
+    public static final String ENDED = "the run ended";
+
+
     /** The name of a measurement, such as {@code election-time}; not {@code consul-0}. */
     private static final Pattern RECORDED = Pattern.compile("[a-z][a-z0-9]*+(?:-[a-z][a-z0-9]*+)*+");
 
@@ -205,5 +217,27 @@ public final class Words {
                         placed.lacks().stream()
                                 .map(feature -> "Not supported on " + placed.where() + ": " + feature + "."))
                 .toList();
+    }
+
+    /** Whether a fault is one of this system's agent or traffic, or of all on its nodes. */
+    public static boolean hits(Fault.Affected affected, ClusterSystem system) {
+        return affected.service().map(Words.of(system)::equals).orElse(true)
+                && affected.system().map(system::equals).orElse(true);
+    }
+
+    /**
+     * The first line as a sentence; includes the other lines if they continue it, as in {@code expected: 1} and {@code but was: 2}.
+     */
+    public static String sentence(String text) {
+        List<String> lines = text.strip().lines().map(String::strip).toList();
+        boolean continues =
+                lines.size() > 1 && (lines.get(0).endsWith(":") || lines.get(1).startsWith("but was"));
+        String first = lines.isEmpty() ? "" : lines.get(0);
+        String line = Words.shortened(continues ? String.join(" ", lines) : first, MAX_LENGTH);
+        // A name such as consul-0 stays as it is.
+        String capital = FIRST_WORD.matcher(line).find()
+                ? line.substring(0, 1).toUpperCase(Locale.ROOT) + line.substring(1)
+                : line;
+        return line.isEmpty() || END_OF_SENTENCE.matcher(line).find() ? capital : capital + ".";
     }
 }

@@ -1,9 +1,10 @@
 package io.nonet.reports.model.internal;
 
+import io.nonet.reports.summary.internal.Narrative;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.observe.Observation.JobTried;
-import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Finding;
 import io.nonet.observe.Observation.RunFinished;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Verdict;
@@ -11,7 +12,6 @@ import io.nonet.reports.TestingRun;
 import io.nonet.reports.internal.html.Page;
 import io.nonet.reports.model.Lane.Bar;
 import io.nonet.reports.model.Lane.Tone;
-import io.nonet.reports.model.Narrative;
 import io.nonet.reports.model.RunReader;
 import io.nonet.reports.model.RunReport;
 import java.nio.file.Path;
@@ -70,7 +70,7 @@ class RehearsalSummaryTest {
     }
 
     private static List<Optional<Integer>> failedSteps(RunReport run) {
-        return RehearsalSummary.of(run).orElseThrow().runbooks().stream()
+        return Narrative.rehearsal(run).orElseThrow().runbooks().stream()
                 .map(RehearsalSummary.Runbook::failed)
                 .toList();
     }

@@ -1,13 +1,12 @@
 package io.nonet.scenarios.internal.bugs;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.internal.Json;
-import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.NodeShell;
 import io.nonet.junit.NonetTest;
@@ -19,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that reproduce known bugs of Consul, for {@code nonet bug}. */
 @NonetTest(fresh = true)
-record ConsulBugs(Cluster cluster, Story story) implements BugSteps {
+record ConsulBugs(RunningCluster cluster, Story story) implements BugSteps {
     @Test
     @Tag("consul-17048")
     @Bug(summary = "A passive health check keeps sidecars from registering", seenIn = "1.14.3", goneIn = "1.13.9")
@@ -36,7 +35,7 @@ record ConsulBugs(Cluster cluster, Story story) implements BugSteps {
                 "all servers have the entry",
                 await("the entry", SOON),
                 () -> assertThat(cluster.topology().consulServers())
-                        .allMatch(server -> RunningCluster.of(cluster).machines().of(server)
+                        .allMatch(server -> cluster.machines().of(server)
                                 .exec(
                                         SOON,
                                         List.of(

@@ -1,9 +1,9 @@
 package io.nonet.scenarios.internal.bugs;
 
+import io.nonet.operator.Operator;
 import io.nonet.jobs.internal.parse.JobParser;
 import io.nonet.jobs.internal.running.JobWaits;
-import io.nonet.procedures.internal.CertificateRenewal;
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.Injection;
@@ -11,12 +11,10 @@ import io.nonet.chaos.NetworkFault;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.JobStub;
-import io.nonet.cluster.internal.AgentSystem;
+import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.CertificateRotation;
-import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.NodeShell;
-import io.nonet.procedures.internal.Reconfiguration;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.junit.NonetTest;
@@ -27,12 +25,10 @@ import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.jobs.internal.parse.ShippedJobFiles;
 import io.nonet.jobs.internal.steps.Task;
 import io.nonet.topology.Agent;
-import io.nonet.topology.ConfigurationFile;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.awaitility.core.ConditionFactory;
@@ -43,7 +39,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that reproduce known bugs of Nomad, for {@code nonet bug}. */
 @NonetTest(fresh = true)
-record NomadBugs(Cluster cluster, Story story) implements BugSteps {
+record NomadBugs(RunningCluster cluster, Story story) implements BugSteps {
     /** A bug that adds something does so within two seconds; the periodic job is due every five. */
     private static final Duration LONG_ENOUGH = Duration.ofSeconds(7);
 
@@ -58,7 +54,7 @@ record NomadBugs(Cluster cluster, Story story) implements BugSteps {
         run(JobParser.of(file("index")
                 .withVariable("count", "4")
                 .withVariable("seconds", "9998"))
-                .parse(cluster));
+                .parse(cluster, cluster.directory(), cluster.machines(), cluster.systems()));
         awaitDeployment(job, 1);
         premise(
                 "four new allocations run",
@@ -97,10 +93,10 @@ record NomadBugs(Cluster cluster, Story story) implements BugSteps {
     @Bug(summary = "A valid job crashes the client", seenIn = "1.4.3", goneIn = "1.6.3")
     @DisplayName("a bridge network in a task does not crash the client")
     void theClientSurvives() {
-        RunningJob job = run(JobParser.of(file("task-network")).parse(cluster));
+        RunningJob job = run(JobParser.of(file("task-network")).parse(cluster, cluster.directory(), cluster.machines(), cluster.systems()));
         Supplier<Boolean> hasPanicked = () -> clients().stream()
                 .anyMatch(client ->
-                        RunningCluster.of(cluster).machines().of(client).log(Service.NOMAD, 200).contains("newNetworkManager"));
+                        cluster.machines().of(client).log(Service.NOMAD, 200).contains("newNetworkManager"));
         premise(
                 "the task runs, or its client has crashed",
                 await("either", SOON).pollInterval(Duration.ofMillis(500)),
@@ -115,13 +111,13 @@ record NomadBugs(Cluster cluster, Story story) implements BugSteps {
     @Bug(summary = "A new leader ignores prohibit_overlap", seenIn = "1.4.3", goneIn = "1.6.3")
     @DisplayName("a new leader starts no second run of a periodic job")
     void runsDoNotOverlap() {
-        run(JobParser.of(file("no-overlap")).parse(cluster));
+        run(JobParser.of(file("no-overlap")).parse(cluster, cluster.directory(), cluster.machines(), cluster.systems()));
         ThrowingRunnable oneRun = () -> assertThat(cluster.nomad().jobs().list("no-overlap/periodic-"))
                 .map(JobStub::id)
                 .hasSize(1);
         premise("one run has begun, and later ones are skipped", staysSo(), oneRun);
-        AgentSystem nomad = RunningCluster.of(cluster).systems().nomad();
-        RunningCluster.of(cluster).restarts().restart(nomad, leader(Agent.NOMAD));
+        AgentSystem nomad = cluster.systems().nomad();
+        cluster.restarts().restart(nomad, leader(Agent.NOMAD));
         awaitReady();
         verify("there is still one run", staysSo(), oneRun);
     }
@@ -159,13 +155,10 @@ record NomadBugs(Cluster cluster, Story story) implements BugSteps {
     @Bug(summary = "An update deletes the logs of a sticky allocation", seenIn = "1.4.3", goneIn = "1.6.3")
     @DisplayName("the logs of a replaced allocation stay")
     void logsStay() {
-        Reconfiguration.on(
-                        cluster,
-                        ConfigurationFile.of(
-                                Agent.NOMAD,
-                                "gc.hcl",
-                                "client { gc_disk_usage_threshold = 100, gc_inode_usage_threshold = 100 }"))
-                .restart(clients().subList(0, 1));
+        NodeSpec client = clients().getFirst();
+cluster.shell(client).write("/etc/nomad.d/user-gc.hcl", "client { gc_disk_usage_threshold = 100, gc_inode_usage_threshold = 100 }");
+cluster.restarts().restart(cluster.systems().nomad(), client);
+awaitReady();
         RunningJob job = start("sticky", 1);
         String old = job.running().get(0).id();
         Supplier<String> log = () -> server().attempt("nomad alloc logs " + old).stdout();
@@ -173,7 +166,7 @@ record NomadBugs(Cluster cluster, Story story) implements BugSteps {
                 "it has a log",
                 await("a line", SOON).pollInterval(Duration.ofSeconds(1)),
                 () -> assertThat(log.get()).contains("version 1"));
-        run(JobParser.of(file("sticky").withVariable("version", "2")).parse(cluster));
+        run(JobParser.of(file("sticky").withVariable("version", "2")).parse(cluster, cluster.directory(), cluster.machines(), cluster.systems()));
         premise(
                 "another has replaced it",
                 await("a new allocation", SOON),
@@ -202,7 +195,7 @@ record NomadBugs(Cluster cluster, Story story) implements BugSteps {
     @Bug(summary = "distinct_hosts = false acts as true", seenIn = "1.4.3", goneIn = "1.6.3")
     @DisplayName("distinct_hosts with the value false is no constraint")
     void falseIsFalse() {
-        JobSpec job = JobParser.of(file("same-hosts")).parse(cluster);
+        JobSpec job = JobParser.of(file("same-hosts")).parse(cluster, cluster.directory(), cluster.machines(), cluster.systems());
         verify(
                 "four allocations fit on three clients",
                 () -> assertThat(cluster.nomad().jobs().plan(job).failedGroups().keySet())
@@ -238,7 +231,7 @@ record NomadBugs(Cluster cluster, Story story) implements BugSteps {
     @Bug(summary = "The out-of-memory kill of an exec task is not reported", seenIn = "1.6.3")
     @DisplayName("a task that runs out of memory is reported so")
     void outOfMemoryIsReported() {
-        RunningJob job = run(JobParser.of(file("hungry")).parse(cluster));
+        RunningJob job = run(JobParser.of(file("hungry")).parse(cluster, cluster.directory(), cluster.machines(), cluster.systems()));
         premise(
                 "the kernel has killed its task",
                 await("a kill", Polling.READY_AGAIN),
@@ -256,20 +249,20 @@ record NomadBugs(Cluster cluster, Story story) implements BugSteps {
     @DisplayName("a reload changes the certificate that Nomad shows Consul")
     void aReloadTakesTheCertificate() {
         NodeSpec client = clients().get(0);
-        CertificateRenewal rotation = CertificateRenewal.on(cluster);
+        Operator operator = operator().withoutWaiting();
         Duration lifetime = Duration.ofSeconds(20);
-        rotation.renew(List.of(client), Optional.of(lifetime), CertificateRotation.Nomad.RESTART);
+        operator.rotateCertificates(lifetime, CertificateRotation.Nomad.RESTART, client.name());
         Instant expiry = cluster.timeline().instant().plus(lifetime);
-        rotation.renew(List.of(client), Optional.empty(), CertificateRotation.Nomad.RELOAD);
+        operator.rotateCertificates(CertificateRotation.Nomad.RELOAD, client.name());
         step(
                 "wait until the old certificate has expired",
                 () -> await("its expiry", lifetime.plus(SOON))
                         .until(() -> cluster.timeline().instant().isAfter(expiry)));
         // That ends the connection which Nomad has open.
-        RunningCluster.of(cluster).restarts().restart(RunningCluster.of(cluster).systems().consul(), client);
-        run(JobParser.of(file("ghost")).parse(cluster));
+        cluster.restarts().restart(cluster.systems().consul(), client);
+        run(JobParser.of(file("ghost")).parse(cluster, cluster.directory(), cluster.machines(), cluster.systems()));
         // Consul may reset the connection before Nomad has read why.
-        Supplier<Boolean> isRefused = () -> RunningCluster.of(cluster).machines().of(client)
+        Supplier<Boolean> isRefused = () -> cluster.machines().of(client)
                 .log(Service.NOMAD, 200)
                 .matches("(?s).*(tls: (bad|expired) certificate|still unable to update services in Consul).*");
         premise(
@@ -298,7 +291,7 @@ record NomadBugs(Cluster cluster, Story story) implements BugSteps {
     private void checkPasses(JobFile file) {
         RunningJob job = start(file, 1);
         Allocation allocation = job.running().get(0);
-        Machine client = RunningCluster.of(cluster).machines().of(allocation.nodeName());
+        Machine client = cluster.machines().of(allocation.nodeName());
         String url = "http://" + client.address() + ":"
                 + cluster.nomad().allocations().ports(allocation.id()).get("http") + "/health?full=1";
         premise(
@@ -319,7 +312,7 @@ record NomadBugs(Cluster cluster, Story story) implements BugSteps {
     }
 
     private RunningJob start(JobFile file, int count) {
-        RunningJob job = run(JobParser.of(file).parse(cluster));
+        RunningJob job = run(JobParser.of(file).parse(cluster, cluster.directory(), cluster.machines(), cluster.systems()));
         premise(
                 "it runs",
                 await("running tasks", JobWaits.GET_HEALTHY),

@@ -1,10 +1,13 @@
 package io.nonet.pipeline.internal.cluster;
 
-import io.nonet.jobs.internal.settings.Key;
-import io.nonet.jobs.internal.settings.Settings;
-import io.nonet.jobs.internal.settings.WrongSettingException;
+import io.nonet.cli.internal.settings.TopologyChoice;
+import io.nonet.cli.internal.settings.TopologyKeys;
+import io.nonet.cli.internal.settings.RunKeys;
+import io.nonet.cli.internal.settings.Key;
+import io.nonet.cli.internal.settings.Settings;
+import io.nonet.cli.internal.settings.WrongSettingException;
 import io.nonet.pipeline.internal.host.Frontend;
-import io.nonet.pipeline.internal.host.Host;
+import io.nonet.cli.internal.host.Host;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.run.Selection;
 import io.nonet.trial.internal.run.Shares;
@@ -21,10 +24,6 @@ import java.util.Optional;
  */
 public record ClusterChoice(
         Topology base, Optional<String> running, boolean isTemporary, Optional<Integer> parallel, JobCluster fitting) {
-    public static final Key CLUSTER = Key.text(
-            "cluster",
-            "NAME",
-            "REMOVES EVERYTHING in this existing cluster, after a backup, and runs on it. Default: launch new ones.");
 
     public static final Key PARALLEL = Key.text(
             "parallel",
@@ -35,7 +34,7 @@ public record ClusterChoice(
     public static ClusterChoice of(Host host, Frontend frontend, Settings settings, TopologyChoice choice) {
         JobCluster fitting = new JobCluster(host, settings, choice);
         Optional<Integer> parallel = parallel(settings);
-        Optional<String> running = running(settings);
+        Optional<String> running = RunKeys.running(settings);
         if (running.isEmpty()) {
             return new ClusterChoice(choice.temporary(Topology.nineNodes().name()), running, false, parallel, fitting);
         }
@@ -58,12 +57,6 @@ public record ClusterChoice(
     /** The running cluster if it is the user's own, which must be left in good order. */
     public Optional<String> usersOwn() {
         return isTemporary ? Optional.empty() : running;
-    }
-
-    /** The name is checked, since it becomes that of a folder. */
-    public static Optional<String> running(Settings settings) {
-        return settings.text(CLUSTER)
-                .map(name -> Topology.builder().name(name).build().name());
     }
 
     public static Optional<Integer> parallel(Settings settings) {

@@ -1,19 +1,21 @@
 package io.nonet.pipeline.internal.cluster;
 
-import io.nonet.jobs.internal.settings.WrongSettingException;
+import io.nonet.topology.Versions;
+import io.nonet.cli.internal.settings.TopologyChoice;
+import io.nonet.cli.internal.settings.WrongSettingException;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.parse.JobRefusal;
-import io.nonet.jobs.internal.fit.ClusterFit;
-import io.nonet.jobs.internal.fit.FittedCluster;
+import io.nonet.trial.internal.fit.ClusterFit;
+import io.nonet.trial.internal.fit.FittedCluster;
 import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.model.ObstacleList;
-import io.nonet.jobs.internal.settings.Key;
-import io.nonet.jobs.internal.settings.Settings;
+import io.nonet.cli.internal.settings.Key;
+import io.nonet.cli.internal.settings.Settings;
 import io.nonet.support.internal.FileErrors;
 import io.nonet.observe.internal.OutputFile;
 import io.nonet.observe.internal.OutputFormat;
-import io.nonet.pipeline.internal.host.Host;
-import io.nonet.pipeline.internal.host.InputFile;
+import io.nonet.cli.internal.host.Host;
+import io.nonet.cli.internal.host.InputFile;
 import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.jobs.internal.prepare.PlannedJob;
@@ -96,12 +98,12 @@ public record JobCluster(Host host, Settings settings, TopologyChoice choice) {
                     ? JobRefusal.obstacle(running.get(0).refusal(fitted.obstacles()))
                     : Obstacle.listing(
                             "The jobs cannot run:", fitted.obstacles().all());
-            throw new JobRefusal(refusal.changing(text -> Parser.withoutSecrets(jobs, text)));
+            throw new JobRefusal(refusal.changing(text -> withoutSecrets(jobs, text)));
         }
         return new FittedCluster(
                 fitted.topology(),
                 fitted.assumed().stream()
-                        .map(line -> Parser.withoutSecrets(jobs, line))
+                        .map(line -> withoutSecrets(jobs, line))
                         .toList(),
                 new ObstacleList(List.of()));
     }
@@ -133,7 +135,7 @@ public record JobCluster(Host host, Settings settings, TopologyChoice choice) {
                 fitOrComplete(base, ParsedJobs.running(parsed.jobs(), false)).topology();
         FittedCluster ofOld = fitOrComplete(base, ParsedJobs.running(parsed.old(), false));
         if (!ofOld.unmet().isEmpty()) {
-            throw OldVersions.unusable(Parser.withoutSecrets(
+            throw OldVersions.unusable(withoutSecrets(
                     parsed.old(),
                     Obstacle.listing("It cannot run:", ofOld.obstacles().all()).text()));
         }
@@ -148,7 +150,7 @@ public record JobCluster(Host host, Settings settings, TopologyChoice choice) {
 
     /** Fits a cluster to jobs, or checks them against the user's. */
     public FittedCluster fit(Topology base, List<AdaptedJob> jobs) {
-        String architecture = host.engine().get().imageArchitecture(Parser.versions(base));
+        String architecture = host.engine().get().imageArchitecture(versions(base));
         ClusterFit fit = ClusterFit.from(base, architecture.isEmpty() ? "amd64" : architecture);
         if (settings.isOn(ALLOW_PRIVILEGED)) {
             fit.allowingPrivileged();
@@ -192,5 +194,22 @@ public record JobCluster(Host host, Settings settings, TopologyChoice choice) {
         } catch (IOException e) {
             throw new InputFile.WrongFileException("Cannot write " + saveTo + ": " + FileErrors.reason(e), e);
         }
+    }
+
+    static String withoutSecrets(List<AdaptedJob> jobs, String text) {
+        String hidden = text;
+        for (AdaptedJob job : jobs) {
+            hidden = GivenValues.hide(job.file(), hidden);
+        }
+        return hidden;
+    }
+
+    /** Throws a {@link JobFileException} if the cluster has no Nomad. */
+    public static Versions versions(Topology topology) {
+        if (!topology.hasNomad()) {
+            throw new JobFileException(
+                    "A job needs Nomad, which this cluster leaves out.\n  What to do: Launch one without --no-nomad, and without nomad: false in its topology file.");
+        }
+        return topology.versions(topology.nomadServers().get(0));
     }
 }

@@ -5,17 +5,16 @@ import io.nonet.jobs.internal.parse.JobRefusal;
 import io.nonet.jobs.internal.prepare.JobAdapter;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.docker.internal.LoneMachine;
-import io.nonet.jobs.internal.fit.ClusterFit;
-import io.nonet.pipeline.internal.host.Host;
+import io.nonet.trial.internal.fit.ClusterFit;
+import io.nonet.cli.internal.host.Host;
 import io.nonet.scenarios.trial.internal.DryRun;
 import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.jobs.internal.parse.JobParser;
 import io.nonet.jobs.internal.parse.GivenValues;
-import io.nonet.jobs.internal.parse.SharedVariables;
+import io.nonet.trial.internal.run.SharedVariables;
 import io.nonet.topology.Topology;
-import io.nonet.topology.Versions;
 import io.nonet.trial.internal.run.ParsedJobs;
 import io.nonet.trial.internal.suspect.Suspicions;
 import java.util.List;
@@ -31,16 +30,7 @@ public final class Parser implements AutoCloseable {
 
     /** Starts one for all clusters that have the {@link #versions} of this one. Its image must exist. */
     public Parser(Host host, Topology base) {
-        this.lone = host.engine().get().loneMachine(versions(base));
-    }
-
-    /** Throws a {@link JobFileException} if the cluster has no Nomad. */
-    public static Versions versions(Topology topology) {
-        if (!topology.hasNomad()) {
-            throw new JobFileException(
-                    "A job needs Nomad, which this cluster leaves out.\n  What to do: Launch one without --no-nomad, and without nomad: false in its topology file.");
-        }
-        return topology.versions(topology.nomadServers().get(0));
+        this.lone = host.engine().get().loneMachine(JobCluster.versions(base));
     }
 
     /**
@@ -65,7 +55,7 @@ public final class Parser implements AutoCloseable {
         try {
             Parallel.forEach(VALIDATIONS_AT_ONCE, complete, job -> JobObstacles.requireValid(job, lone.machine(), topology));
         } catch (JobFileException e) {
-            throw new JobRefusal(JobRefusal.obstacle(e).changing(text -> withoutSecrets(jobs, text)));
+            throw new JobRefusal(JobRefusal.obstacle(e).changing(text -> JobCluster.withoutSecrets(jobs, text)));
         }
         return jobs;
     }
@@ -88,14 +78,6 @@ public final class Parser implements AutoCloseable {
         return SharedVariables.declare(files).stream()
                 .map(file -> DryRun.of(file, lone.machine(), base, jobs -> cluster.fit(base, jobs), suspicions::of))
                 .toList();
-    }
-
-    static String withoutSecrets(List<AdaptedJob> jobs, String text) {
-        String hidden = text;
-        for (AdaptedJob job : jobs) {
-            hidden = GivenValues.hide(job.file(), hidden);
-        }
-        return hidden;
     }
 
     @Override

@@ -4,14 +4,12 @@ import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.model.Origin;
 import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Observation.JobTried;
-import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.Advice;
 import io.nonet.observe.Observation.JobTried.Details;
-import io.nonet.observe.Observation.JobTried.Finding;
-import io.nonet.observe.Observation.JobTried.Location;
+import io.nonet.observe.Finding;
+import io.nonet.observe.Location;
 import io.nonet.pipeline.internal.report.JobFinding;
 import io.nonet.pipeline.internal.report.JobFinding.Kind;
-import io.nonet.pipeline.internal.report.JobFinding.Place;
-import io.nonet.pipeline.internal.report.JobReport;
 import io.nonet.pipeline.internal.repository.Accepted;
 import io.nonet.pipeline.internal.repository.Reasons;
 import io.nonet.trial.internal.finding.FindingType;
@@ -52,7 +50,7 @@ record Draft(
         String file = finding.location().map(Location::file).orElse("");
         return ofObstacle(
                 typeOf(finding),
-                JobReport.START,
+                JobFinding.START,
                 file,
                 Obstacle.of(finding.text()).about(blocks));
     }
@@ -62,7 +60,7 @@ record Draft(
         return new Draft(
                 typeOf(gap),
                 Kind.DOUBT,
-                JobReport.GAPS,
+                JobFinding.GAPS,
                 gap.text(),
                 Accepted.subjectOf(gap),
                 gap.location().map(Location::file).orElse(""),
@@ -107,12 +105,12 @@ record Draft(
     }
 
     boolean isOfDisturbance() {
-        return JobReport.isDisturbance(step);
+        return JobFinding.isDisturbance(step);
     }
 
     /** Whether it stands for what was found in a step. The failure of a start stands for all of its problems. */
     boolean standsFor(String otherStep, Finding found) {
-        if (step.equals(JobReport.GAPS)) {
+        if (step.equals(JobFinding.GAPS)) {
             return type.matches(found) && parts.get(0).subject().equals(found.subject());
         }
         return step.equals(otherStep)
@@ -124,12 +122,5 @@ record Draft(
                 .filter(entry -> entry.covers(type.id(), step, text, excerpt))
                 .map(Accepted::reason)
                 .findFirst();
-    }
-
-    /** @param problem the one that it shows */
-    JobFinding finish(FindingPlaces places, List<Accepted> accepted, Optional<Problem> problem) {
-        Optional<String> reason = acceptedBecause(accepted);
-        List<Place> where = places.of(this, problem, kind == Kind.FAILURE && reason.isEmpty());
-        return new JobFinding(type.id(), kind, step, text, excerpt, where, advice, problem, reason);
     }
 }

@@ -1,11 +1,11 @@
 package io.nonet.pipeline.internal.findings;
 
 import io.nonet.junit.internal.FailureWords;
-import io.nonet.jobs.internal.fit.FittedCluster;
+import io.nonet.trial.internal.fit.FittedCluster;
 import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.standin.PlaceholderTexts;
 import io.nonet.observe.Diagnosis;
-import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Finding;
 import io.nonet.pipeline.internal.read.Refusal;
 import io.nonet.pipeline.internal.report.JobFinding;
 import io.nonet.pipeline.internal.report.JobFinding.Kind;
@@ -76,8 +76,7 @@ record JobFindings(
         if (refusal.type != FindingType.CANNOT_RUN) {
             return refused(refusal.type, FailureWords.reason(refusal));
         }
-        JobFinding finding = Draft.ofObstacle(refusal.type, firstStep, "", Obstacle.of(FailureWords.reason(refusal)))
-                .finish(places.onlyEntry(), accepted, Optional.empty());
+        JobFinding finding = FindingPlaces.finish(Draft.ofObstacle(refusal.type, firstStep, "", Obstacle.of(FailureWords.reason(refusal))), places.onlyEntry(), accepted, Optional.empty());
         return withoutRun("cannot run", List.of(finding), false, List.of());
     }
 
@@ -154,11 +153,11 @@ record JobFindings(
         List<JobFinding> findings = found.at(places);
         Set<String> steps = new LinkedHashSet<>();
         if (result.disturbances().isEmpty()
-                || findings.stream().anyMatch(one -> one.step().equals(JobReport.START))) {
+                || findings.stream().anyMatch(one -> one.step().equals(JobFinding.START))) {
             steps.add(firstStep);
         }
         result.disturbances().forEach(one -> steps.add(one.disturbance()));
-        findings.stream().map(JobFinding::step).filter(JobReport.GAPS::equals).forEach(steps::add);
+        findings.stream().map(JobFinding::step).filter(JobFinding.GAPS::equals).forEach(steps::add);
         String word = outcome.end() == End.REFUSED ? "cannot run" : OutcomeWords.result(outcome);
         return new JobReport(
                 name,
@@ -189,6 +188,6 @@ record JobFindings(
 
     /** @param file its name; empty if it is not known */
     private JobFinding first(FindingType type, String file, Obstacle reason) {
-        return Draft.ofObstacle(type, firstStep, file, reason).finish(places, accepted, Optional.empty());
+        return FindingPlaces.finish(Draft.ofObstacle(type, firstStep, file, reason), places, accepted, Optional.empty());
     }
 }

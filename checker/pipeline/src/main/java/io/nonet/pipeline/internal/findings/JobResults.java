@@ -1,12 +1,14 @@
 package io.nonet.pipeline.internal.findings;
 
+import io.nonet.pipeline.internal.repository.GitFolder;
+import io.nonet.pipeline.internal.report.JobFinding;
 import io.nonet.junit.internal.FailureWords;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.render.Recipe;
-import io.nonet.observe.internal.VisibleText;
-import io.nonet.pipeline.internal.host.Host;
+import io.nonet.support.internal.VisibleText;
+import io.nonet.cli.internal.host.Host;
 import io.nonet.pipeline.internal.read.JobList;
 import io.nonet.pipeline.internal.read.JobPaths;
 import io.nonet.pipeline.internal.read.ReadJob;
@@ -60,7 +62,7 @@ public final class JobResults {
     /** Returns the root of the Git repository, where the places of findings start. */
     public synchronized Path root() {
         if (root.isEmpty()) {
-            root = Optional.of(Changes.root(host.folder()));
+            root = Optional.of(GitFolder.root(host.folder()));
             changes = repository.isPresent()
                     ? repository.get().changed().map(ChangedJobs::changes)
                     : Changes.uncommitted(host.folder());
@@ -88,7 +90,7 @@ public final class JobResults {
                 entry.name(),
                 places,
                 entry.accepted(),
-                isDryRun ? JobReport.DRY_RUN : JobReport.START,
+                isDryRun ? JobFinding.DRY_RUN : JobFinding.START,
                 Stream.concat(notChecked.stream(), ofTemplate).toList());
     }
 

@@ -4,7 +4,7 @@ import io.nonet.observe.RunFolder;
 import io.nonet.support.internal.FileErrors;
 import io.nonet.observe.internal.OutputFile;
 import io.nonet.observe.internal.SummaryFile;
-import io.nonet.pipeline.internal.host.Host;
+import io.nonet.cli.internal.host.Host;
 import io.nonet.pipeline.internal.report.RepositoryPage;
 import io.nonet.pipeline.internal.report.RepositoryReport;
 import io.nonet.reports.RunIndex;

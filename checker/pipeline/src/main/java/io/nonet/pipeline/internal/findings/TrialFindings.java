@@ -4,7 +4,7 @@ import io.nonet.observe.Diagnosis;
 import io.nonet.observe.Diagnosis.Evidence;
 import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Observation.JobTried;
-import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Finding;
 import io.nonet.observe.Verdict;
 import io.nonet.pipeline.internal.report.JobFinding;
 import io.nonet.pipeline.internal.repository.Accepted;
@@ -72,10 +72,10 @@ final class TrialFindings {
             List<Draft> own = showing(problem, drafts);
             rest.removeAll(own);
             for (Draft draft : own.isEmpty() ? List.of(Draft.warningOf(problem)) : own) {
-                findings.add(draft.finish(places, accepted, Optional.of(problem)));
+                findings.add(FindingPlaces.finish(draft, places, accepted, Optional.of(problem)));
             }
         }
-        rest.forEach(draft -> findings.add(draft.finish(places, accepted, Optional.empty())));
+        rest.forEach(draft -> findings.add(FindingPlaces.finish(draft, places, accepted, Optional.empty())));
         return findings;
     }
 

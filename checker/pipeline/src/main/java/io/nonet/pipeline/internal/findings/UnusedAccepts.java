@@ -1,9 +1,10 @@
 package io.nonet.pipeline.internal.findings;
 
+import io.nonet.cli.internal.settings.RunKeys;
 import static java.util.Objects.requireNonNull;
 
-import io.nonet.jobs.internal.settings.Key;
-import io.nonet.jobs.internal.settings.Settings;
+import io.nonet.cli.internal.settings.Key;
+import io.nonet.cli.internal.settings.Settings;
 import io.nonet.pipeline.internal.cluster.ClusterChoice;
 import io.nonet.pipeline.internal.report.JobFinding;
 import io.nonet.pipeline.internal.report.JobFinding.Kind;
@@ -28,7 +29,7 @@ import java.util.function.IntFunction;
  */
 record UnusedAccepts(List<JobEntry> jobs, Settings given, Map<String, JobReport> reports) {
     /** The settings that change no finding, or only which disturbances run. */
-    private static final List<Key> HARMLESS = List.of(TrialKeys.AGAINST, ClusterChoice.PARALLEL, TrialKeys.SEED);
+    private static final List<Key> HARMLESS = List.of(TrialKeys.AGAINST, ClusterChoice.PARALLEL, RunKeys.SEED);
 
     /**
      * The report of a job, with a warning for each. One that several jobs accept is told with the first.
@@ -67,7 +68,7 @@ record UnusedAccepts(List<JobEntry> jobs, Settings given, Map<String, JobReport>
     private boolean isGone(JobEntry job, Accepted accepted, String id) {
         JobReport report = reports.get(job.name());
         return report != null
-                && report.findings(JobReport.DRY_RUN).stream()
+                && report.findings(JobFinding.DRY_RUN).stream()
                         .noneMatch(one -> one.id().equals(FindingType.NOT_RENDERED.id()))
                 && report.findings().stream()
                         .noneMatch(one ->
@@ -78,8 +79,8 @@ record UnusedAccepts(List<JobEntry> jobs, Settings given, Map<String, JobReport>
     /** A finding at an earlier step hides all later ones. */
     private boolean wouldShow(JobReport report, Accepted accepted, String id) {
 
-        boolean hasStarted = !report.steps().contains(JobReport.DRY_RUN)
-                && report.findings(JobReport.START).isEmpty();
+        boolean hasStarted = !report.steps().contains(JobFinding.DRY_RUN)
+                && report.findings(JobFinding.START).isEmpty();
         FindingType type = FindingType.of(id).orElseThrow();
         return switch (type) {
             case RENDER_FAILED ->
@@ -100,7 +101,7 @@ record UnusedAccepts(List<JobEntry> jobs, Settings given, Map<String, JobReport>
         if (!accepted.against().isEmpty()) {
             return report.steps().containsAll(accepted.against());
         }
-        boolean wasDisturbed = !report.steps().contains(JobReport.START);
+        boolean wasDisturbed = !report.steps().contains(JobFinding.START);
         return !given.has(TrialKeys.AGAINST) && (wasDisturbed || type == FindingType.MISSING_SERVICE);
     }
 

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.nonet.jobs.internal.edit.NotEditableException;
 import io.nonet.support.internal.FileErrors;
-import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
+import io.nonet.cli.internal.host.InputFile.WrongFileException;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.support.internal.Utf8;

@@ -1,6 +1,6 @@
 package io.nonet.pipeline.internal.host;
 
-import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.JobCheck;
@@ -34,7 +34,7 @@ public interface Frontend {
      *
      * @throws EnvironmentUnusableException if there is none, or it has faults that would be blamed on the jobs
      */
-    Cluster open(String name);
+    RunningCluster open(String name);
 
     /** The user's shell command as a check that runs in a folder. */
     JobCheck check(String command, Path folder);

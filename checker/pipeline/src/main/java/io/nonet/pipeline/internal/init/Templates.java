@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.jobs.internal.render.MissingVariables;
 import io.nonet.jobs.internal.render.Program;
 import io.nonet.jobs.internal.render.Recipe;
-import io.nonet.jobs.internal.render.TemplateLanguage;
+import io.nonet.jobs.internal.model.TemplateLanguage;
 import io.nonet.jobs.internal.render.TemplateLine;
 import io.nonet.pipeline.internal.host.Sources;
 import io.nonet.pipeline.internal.repository.JobSearch;

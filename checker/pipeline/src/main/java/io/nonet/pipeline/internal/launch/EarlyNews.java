@@ -4,7 +4,7 @@ import io.nonet.observe.Diagnosis.Evidence;
 import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Diagnosis.Severity;
 import io.nonet.observe.Observation.JobTried;
-import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Finding;
 import io.nonet.pipeline.internal.repository.Accepted;
 import io.nonet.reports.model.internal.ProblemWords;
 import io.nonet.trial.internal.diagnosis.Diagnoser;

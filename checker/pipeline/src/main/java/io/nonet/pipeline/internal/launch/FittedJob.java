@@ -1,6 +1,6 @@
 package io.nonet.pipeline.internal.launch;
 
-import io.nonet.jobs.internal.fit.FittedCluster;
+import io.nonet.trial.internal.fit.FittedCluster;
 import io.nonet.jobs.internal.model.ObstacleList;
 import io.nonet.pipeline.internal.read.ReadJob;
 import io.nonet.topology.Topology;

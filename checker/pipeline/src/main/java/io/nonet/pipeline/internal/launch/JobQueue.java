@@ -1,16 +1,16 @@
 package io.nonet.pipeline.internal.launch;
 
-import io.nonet.chaos.internal.workload.RepeatedWork;
+import io.nonet.cluster.internal.RepeatedWork;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.docker.internal.EngineCapacity;
 import io.nonet.observe.Verdict;
-import io.nonet.observe.internal.VisibleText;
-import io.nonet.pipeline.internal.findings.CommandReport;
+import io.nonet.support.internal.VisibleText;
+import io.nonet.cli.internal.host.CommandReport;
 import io.nonet.pipeline.internal.findings.JobResults;
 import io.nonet.pipeline.internal.host.Frontend;
-import io.nonet.pipeline.internal.host.Host;
-import io.nonet.pipeline.internal.host.InterruptHandler;
+import io.nonet.cli.internal.host.Host;
+import io.nonet.cli.internal.host.InterruptHandler;
 import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.round.Phrases;

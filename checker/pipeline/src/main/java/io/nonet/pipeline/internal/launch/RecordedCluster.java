@@ -1,5 +1,6 @@
 package io.nonet.pipeline.internal.launch;
 
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.junit.ClusterRun;
@@ -55,8 +56,8 @@ final class RecordedCluster implements TrialCluster {
     }
 
     @Override
-    public Cluster start() {
-        return turn.take(this::borrow);
+    public RunningCluster start() {
+        return RunningCluster.of(turn.take(this::borrow));
     }
 
     private synchronized Cluster borrow() {

@@ -1,8 +1,9 @@
 package io.nonet.pipeline.internal.launch;
 
+import io.nonet.pipeline.internal.cluster.JobCluster;
 import io.nonet.junit.internal.FailureWords;
 import io.nonet.jobs.internal.parse.JobRefusal;
-import io.nonet.chaos.internal.workload.RepeatedWork;
+import io.nonet.cluster.internal.RepeatedWork;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.ShutdownHook;
 import io.nonet.image.internal.ImageRecipe;
@@ -19,12 +20,11 @@ import io.nonet.observe.Timeline;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.files.internal.RunFileException;
 import io.nonet.pipeline.internal.cluster.ClusterChoice;
-import io.nonet.pipeline.internal.cluster.Parser;
-import io.nonet.pipeline.internal.findings.CommandReport;
+import io.nonet.cli.internal.host.CommandReport;
 import io.nonet.pipeline.internal.findings.Pages;
-import io.nonet.pipeline.internal.host.ErrorKind;
+import io.nonet.cli.internal.host.ErrorKind;
 import io.nonet.pipeline.internal.host.Frontend;
-import io.nonet.pipeline.internal.host.Host;
+import io.nonet.cli.internal.host.Host;
 import io.nonet.pipeline.internal.host.TrialDisplay;
 import io.nonet.scenarios.trial.Balancer;
 import io.nonet.scenarios.trial.Disturbance;
@@ -354,7 +354,7 @@ public final class TrialRunner {
                 fitted.parsed().jobs(),
                 fitted.cluster().assumed(),
                 Optional.empty(),
-                Optional.of(Parser.versions(fitted.cluster().topology()).nomad()),
+                Optional.of(JobCluster.versions(fitted.cluster().topology()).nomad()),
                 clusters.stream()
                         .flatMap(cluster -> cluster.timeline().snapshot().values(StockDifference.class).stream())
                         .toList());

@@ -1,6 +1,6 @@
 package io.nonet.pipeline.internal.read;
 
-import io.nonet.pipeline.internal.host.Host;
+import io.nonet.cli.internal.host.Host;
 import io.nonet.pipeline.internal.repository.JobEntry;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.git.OldFiles;

@@ -1,22 +1,23 @@
 package io.nonet.pipeline.internal.read;
 
-import io.nonet.jobs.internal.settings.WrongSettingException;
+import io.nonet.cli.internal.settings.RunKeys;
+import io.nonet.cli.internal.settings.WrongSettingException;
 import io.nonet.junit.internal.FailureWords;
 import static java.util.Objects.requireNonNull;
 
-import io.nonet.jobs.internal.settings.Settings;
+import io.nonet.cli.internal.settings.Settings;
 import io.nonet.pipeline.internal.cluster.ClusterChoice;
 import io.nonet.pipeline.internal.cluster.JobCluster;
-import io.nonet.pipeline.internal.cluster.TopologyChoice;
+import io.nonet.cli.internal.settings.TopologyChoice;
 import io.nonet.pipeline.internal.host.Frontend;
-import io.nonet.pipeline.internal.host.Host;
+import io.nonet.cli.internal.host.Host;
 import io.nonet.pipeline.internal.repository.JobEntry;
 import io.nonet.pipeline.internal.request.RequestReader;
 import io.nonet.pipeline.internal.request.TrialKeys;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.jobs.internal.fit.JobSettings;
-import io.nonet.jobs.internal.parse.SharedVariables;
+import io.nonet.pipeline.internal.request.JobSettings;
+import io.nonet.trial.internal.run.SharedVariables;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.git.OldFiles;
@@ -178,7 +179,7 @@ public final class LooseFiles implements JobList {
     @Override
     public List<String> words(ReadJob job, Topology launched) {
         Settings seeded =
-                settings.with(TrialKeys.SEED, Long.toString(job.request().seed()));
+                settings.with(RunKeys.SEED, Long.toString(job.request().seed()));
         Settings anywhere = settings.text(TrialKeys.FROM)
                 .map(from -> host.folder().resolve(from))
                 .filter(Files::exists)
@@ -192,7 +193,7 @@ public final class LooseFiles implements JobList {
                                         .toString())
                                 .toList(),
                         anywhere.words(TrialKeys.OF_JOB),
-                        seeded.words(List.of(ClusterChoice.CLUSTER)),
+                        seeded.words(List.of(RunKeys.CLUSTER)),
                         topology.words(launched))
                 .flatMap(List::stream)
                 .toList();

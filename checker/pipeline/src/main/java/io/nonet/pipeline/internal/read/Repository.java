@@ -1,22 +1,23 @@
 package io.nonet.pipeline.internal.read;
 
+import io.nonet.cli.internal.settings.RunKeys;
 import io.nonet.junit.internal.FailureWords;
 import io.nonet.jobs.internal.outline.FileScope;
 import io.nonet.jobs.internal.outline.Reading;
-import io.nonet.jobs.internal.settings.Setting;
-import io.nonet.jobs.internal.settings.Settings;
-import io.nonet.jobs.internal.settings.WrongSettingException;
+import io.nonet.cli.internal.settings.Setting;
+import io.nonet.cli.internal.settings.Settings;
+import io.nonet.cli.internal.settings.WrongSettingException;
 import io.nonet.jobs.internal.values.Hidden;
 import io.nonet.observe.Redaction;
-import io.nonet.observe.internal.VisibleText;
+import io.nonet.support.internal.VisibleText;
 import io.nonet.pipeline.internal.cluster.ClusterChoice;
 import io.nonet.pipeline.internal.cluster.JobCluster;
-import io.nonet.pipeline.internal.cluster.TopologyChoice;
-import io.nonet.pipeline.internal.host.ErrorKind;
+import io.nonet.cli.internal.settings.TopologyChoice;
+import io.nonet.cli.internal.host.ErrorKind;
 import io.nonet.pipeline.internal.host.Frontend;
-import io.nonet.pipeline.internal.host.Host;
-import io.nonet.pipeline.internal.host.InputFile;
-import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
+import io.nonet.cli.internal.host.Host;
+import io.nonet.cli.internal.host.InputFile;
+import io.nonet.cli.internal.host.InputFile.WrongFileException;
 import io.nonet.pipeline.internal.repository.ChangedJobs;
 import io.nonet.pipeline.internal.repository.JobEntry;
 import io.nonet.pipeline.internal.repository.JobsFile;
@@ -25,7 +26,7 @@ import io.nonet.pipeline.internal.request.RequestReader;
 import io.nonet.pipeline.internal.request.TrialKeys;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.jobs.internal.fit.JobSettings;
+import io.nonet.pipeline.internal.request.JobSettings;
 import io.nonet.jobs.internal.parse.JobSource;
 import io.nonet.jobs.internal.parse.GivenValues;
 import io.nonet.topology.Topology;
@@ -279,7 +280,7 @@ public record Repository(
 
     @Override
     public List<String> words(ReadJob job, Topology launched) {
-        Settings all = given.with(TrialKeys.SEED, Long.toString(job.request().seed()));
+        Settings all = given.with(RunKeys.SEED, Long.toString(job.request().seed()));
         return Stream.concat(
                         Stream.of(job.entry().name(), "--config", file.path().toString()),
                         all.words(all.all().stream().map(Setting::key).toList()).stream())

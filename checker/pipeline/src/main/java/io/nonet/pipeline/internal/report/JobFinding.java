@@ -1,7 +1,7 @@
 package io.nonet.pipeline.internal.report;
 
 import io.nonet.observe.Diagnosis.Problem;
-import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.Advice;
 import io.nonet.reports.model.internal.ProblemWords;
 import io.nonet.reports.model.internal.Words;
 import java.util.List;
@@ -11,7 +11,7 @@ import java.util.Optional;
  * A problem that {@code nonet try} has found with one job of a repository. It fails the job, unless {@code nonet.yaml} accepts it.
  *
  * @param id stable, such as {@code outage}; {@code docs/generated/findings.md} lists them
- * @param step a disturbance, {@link JobReport#START} or {@link JobReport#DRY_RUN}
+ * @param step a disturbance, {@link JobFinding#START} or {@link JobFinding#DRY_RUN}
  * @param excerpt the words by which an entry of {@code accept} tells it from others with its id; may be empty
  * @param places at least one, the likeliest first
  * @param advice that of its disturbance
@@ -28,6 +28,14 @@ public record JobFinding(
         List<Advice> advice,
         Optional<Problem> problem,
         Optional<String> acceptedBecause) {
+    public static final String START = "start";
+
+    public static final String DRY_RUN = "dry-run";
+
+    /** The step of the gaps that hold however the disturbances have ended. */
+    public static final String GAPS = "gaps";
+
+
     public JobFinding {
         places = List.copyOf(places);
         advice = List.copyOf(advice);
@@ -65,7 +73,7 @@ public record JobFinding(
     }
 
     public boolean isOfDisturbance() {
-        return JobReport.isDisturbance(step);
+        return isDisturbance(step);
     }
 
     /** Returns a text such as {@code outage in lost-client}. */
@@ -100,5 +108,9 @@ public record JobFinding(
         advice.forEach(change -> all.append("\nChange " + ProblemWords.setting(change) + ": " + change.why() + "\n"
                 + change.lines().indent(2).stripTrailing()));
         return all.toString();
+    }
+
+    public static boolean isDisturbance(String step) {
+        return !List.of(START, DRY_RUN, GAPS).contains(step);
     }
 }

@@ -34,11 +34,6 @@ public record JobReport(
         List<String> notChecked,
         Optional<String> run,
         Duration took) {
-    public static final String START = "start";
-    public static final String DRY_RUN = "dry-run";
-
-    /** The step of the gaps that hold however the disturbances have ended. */
-    public static final String GAPS = "gaps";
 
     public JobReport {
         files = List.copyOf(files);
@@ -60,10 +55,6 @@ public record JobReport(
         public String word() {
             return this == STAND_INS ? "stand-ins only" : Words.of(this);
         }
-    }
-
-    public static boolean isDisturbance(String step) {
-        return !List.of(START, DRY_RUN, GAPS).contains(step);
     }
 
     /** The first finding of each problem, and those that have none. */

@@ -1,6 +1,6 @@
 package io.nonet.pipeline.internal.report;
 
-import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Finding;
 import io.nonet.observe.Verdict;
 import io.nonet.pipeline.internal.report.JobReport.Status;
 import io.nonet.trial.internal.finding.FindingType;
@@ -77,7 +77,7 @@ public record RepositoryReport(List<JobReport> jobs, List<String> notes) {
     }
 
     private String words(Status status) {
-        boolean isDryRun = jobs.stream().allMatch(job -> job.steps().contains(JobReport.DRY_RUN));
+        boolean isDryRun = jobs.stream().allMatch(job -> job.steps().contains(JobFinding.DRY_RUN));
         return switch (status) {
             case ACCEPTED -> "with accepted findings";
             case STAND_INS -> "with stand-ins only";

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.nonet.observe.internal.VisibleText;
+import io.nonet.support.internal.VisibleText;
 import io.nonet.pipeline.internal.report.JobFinding.Place;
 import io.nonet.trial.internal.finding.FindingType;
 import java.util.List;

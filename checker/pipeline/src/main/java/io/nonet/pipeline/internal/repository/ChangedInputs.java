@@ -4,17 +4,16 @@ import io.nonet.topology.profiles.internal.FolderReader;
 import io.nonet.jobs.internal.outline.FileScope;
 import io.nonet.jobs.internal.outline.ReadFiles;
 import io.nonet.jobs.internal.render.Recipe;
-import io.nonet.jobs.internal.settings.InputKeys;
-import io.nonet.pipeline.internal.cluster.TopologyKeys;
-import io.nonet.pipeline.internal.host.InputFile;
-import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
+import io.nonet.pipeline.internal.request.InputKeys;
+import io.nonet.cli.internal.settings.TopologyKeys;
+import io.nonet.cli.internal.host.InputFile;
+import io.nonet.cli.internal.host.InputFile.WrongFileException;
 import io.nonet.pipeline.internal.host.Sources;
 import io.nonet.pipeline.internal.request.TrialKeys;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.file.TopologyFile;
 import io.nonet.topology.file.TopologyFileException;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -172,26 +171,9 @@ final class ChangedInputs {
         }
     }
 
-    /** A path, and where its links lead. */
-    static List<Path> namesOf(Path path) {
-        Path plain = path.toAbsolutePath().normalize();
-        try {
-            boolean dangles = Files.isSymbolicLink(plain) && !Files.exists(plain);
-            return List.of(
-                    plain,
-                    dangles
-                            ? plain.resolveSibling(Files.readSymbolicLink(plain))
-                                    .normalize()
-                            : path.toRealPath());
-        } catch (IOException e) {
-            // It was removed, or is a word that names no file.
-            return List.of(plain);
-        }
-    }
-
     /** Whether a path has changed, which also holds if it is a folder with a changed file, is in a changed submodule, or is a link to any of that. */
     boolean isChanged(Path path) {
-        return namesOf(path).stream()
+        return JobsFile.namesOf(path).stream()
                 .anyMatch(name -> changed.stream().anyMatch(one -> one.startsWith(name) || name.startsWith(one)));
     }
 }

@@ -1,11 +1,11 @@
 package io.nonet.pipeline.internal.repository;
 
 import io.nonet.jobs.internal.outline.HclOutline;
-import io.nonet.jobs.internal.settings.InputKeys;
-import io.nonet.jobs.internal.settings.Setting;
-import io.nonet.jobs.internal.settings.Settings;
-import io.nonet.pipeline.internal.host.InputFile;
-import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
+import io.nonet.pipeline.internal.request.InputKeys;
+import io.nonet.cli.internal.settings.Setting;
+import io.nonet.cli.internal.settings.Settings;
+import io.nonet.cli.internal.host.InputFile;
+import io.nonet.cli.internal.host.InputFile.WrongFileException;
 import io.nonet.pipeline.internal.host.Sources;
 import io.nonet.pipeline.internal.terraform.TerraformCode;
 import io.nonet.topology.Topology;

@@ -2,7 +2,7 @@ package io.nonet.pipeline.internal.repository;
 
 import io.nonet.jobs.internal.outline.FileScope;
 import io.nonet.jobs.internal.outline.ReadFiles;
-import io.nonet.pipeline.internal.host.InputFile;
+import io.nonet.cli.internal.host.InputFile;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.topology.settings.internal.HclLexer;
 import io.nonet.support.internal.Utf8;
@@ -131,22 +131,13 @@ public final class Changes {
         return absent;
     }
 
-    /** The root of the Git repository that a folder is in; the folder itself if there is none. */
-    public static Path root(Path folder) {
-        return folder.resolve(new Git(folder, Map.of())
-                        .run("rev-parse", "--show-cdup")
-                        .line()
-                        .orElse(""))
-                .normalize();
-    }
-
     /**
      * Asks Git. A shallow clone may have no common commit; then all differences from the revision itself count.
      *
      * @throws JobFileException if the folder is in no repository, or that lacks the revision
      */
     public static Changes since(Path folder, String revision) {
-        Git git = new Git(root(folder), Map.of("GIT_LITERAL_PATHSPECS", "1", "GIT_OPTIONAL_LOCKS", "0"));
+        Git git = new Git(GitFolder.root(folder), Map.of("GIT_LITERAL_PATHSPECS", "1", "GIT_OPTIONAL_LOCKS", "0"));
         Answer found = git.run("rev-parse", "--verify", "--quiet", "--end-of-options", revision + "^{commit}");
         String commit = found.line()
                 .orElseThrow(() -> new JobFileException("--changed: expected a revision in the Git repository of "
@@ -200,7 +191,7 @@ public final class Changes {
                 .map(scope::bindings)
                 .filter(bindings -> bindings.stream().noneMatch(Files::exists))
                 .flatMap(List::stream)
-                .filter(gone -> ChangedInputs.namesOf(gone).stream().anyMatch(files::contains))
+                .filter(gone -> JobsFile.namesOf(gone).stream().anyMatch(files::contains))
                 .findFirst();
     }
 

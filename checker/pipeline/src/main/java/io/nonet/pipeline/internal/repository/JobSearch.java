@@ -1,7 +1,7 @@
 package io.nonet.pipeline.internal.repository;
 
 import io.nonet.support.internal.FileErrors;
-import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
+import io.nonet.cli.internal.host.InputFile.WrongFileException;
 import io.nonet.pipeline.internal.host.Sources;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,11 +2,11 @@ package io.nonet.pipeline.internal.repository;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nonet.jobs.internal.settings.Key;
-import io.nonet.jobs.internal.settings.Settings;
+import io.nonet.cli.internal.settings.Key;
+import io.nonet.cli.internal.settings.Settings;
 import io.nonet.support.internal.FileErrors;
-import io.nonet.pipeline.internal.host.InputFile;
-import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
+import io.nonet.cli.internal.host.InputFile;
+import io.nonet.cli.internal.host.InputFile.WrongFileException;
 import io.nonet.pipeline.internal.repository.JobsReader.Block;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -116,7 +116,7 @@ public record JobsFile(
     Set<Path> jobFiles() {
         return jobs.stream()
                 .flatMap(job -> job.files().stream())
-                .flatMap(file -> ChangedInputs.namesOf(file).stream())
+                .flatMap(file -> namesOf(file).stream())
                 .collect(Collectors.toSet());
     }
 
@@ -175,5 +175,22 @@ public record JobsFile(
     /** The error for one of its lines. */
     public WrongFileException wrong(int line, String problem) {
         return new WrongFileException(name + ":" + line + ": " + problem);
+    }
+
+    /** A path, and where its links lead. */
+    static List<Path> namesOf(Path path) {
+        Path plain = path.toAbsolutePath().normalize();
+        try {
+            boolean dangles = Files.isSymbolicLink(plain) && !Files.exists(plain);
+            return List.of(
+                    plain,
+                    dangles
+                            ? plain.resolveSibling(Files.readSymbolicLink(plain))
+                                    .normalize()
+                            : path.toRealPath());
+        } catch (IOException e) {
+            // It was removed, or is a word that names no file.
+            return List.of(plain);
+        }
     }
 }

@@ -1,11 +1,11 @@
 package io.nonet.pipeline.internal.repository;
 
-import io.nonet.jobs.internal.settings.Key;
-import io.nonet.jobs.internal.settings.Key.Shape;
-import io.nonet.jobs.internal.settings.Setting;
-import io.nonet.jobs.internal.settings.Setting.Given;
-import io.nonet.jobs.internal.settings.Setting.Source;
-import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
+import io.nonet.cli.internal.settings.Key;
+import io.nonet.cli.internal.settings.Key.Shape;
+import io.nonet.cli.internal.settings.Setting;
+import io.nonet.cli.internal.settings.Setting.Given;
+import io.nonet.cli.internal.settings.Setting.Source;
+import io.nonet.cli.internal.host.InputFile.WrongFileException;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.file.internal.YamlReader;
 import io.nonet.topology.file.internal.YamlReader.Value;

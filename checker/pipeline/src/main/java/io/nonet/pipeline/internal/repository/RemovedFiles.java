@@ -31,7 +31,7 @@ record RemovedFiles(Path folder) {
     }
 
     private boolean hasHad(Path start, Predicate<Path> which) {
-        Path root = Changes.root(folder);
+        Path root = GitFolder.root(folder);
         Git.Answer log = git().run(
                         "--literal-pathspecs",
                         "log",

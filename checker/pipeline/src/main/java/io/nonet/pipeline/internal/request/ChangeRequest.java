@@ -1,9 +1,9 @@
 package io.nonet.pipeline.internal.request;
 
-import io.nonet.jobs.internal.settings.WrongSettingException;
-import io.nonet.jobs.internal.settings.Key;
-import io.nonet.jobs.internal.settings.Settings;
-import io.nonet.pipeline.internal.cluster.TopologyChoice;
+import io.nonet.cli.internal.settings.WrongSettingException;
+import io.nonet.cli.internal.settings.Key;
+import io.nonet.cli.internal.settings.Settings;
+import io.nonet.cli.internal.settings.TopologyChoice;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;

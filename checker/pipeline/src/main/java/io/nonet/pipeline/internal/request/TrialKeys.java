@@ -1,10 +1,10 @@
 package io.nonet.pipeline.internal.request;
 
-import io.nonet.jobs.internal.settings.InputKeys;
-import io.nonet.jobs.internal.settings.Key;
+import io.nonet.cli.internal.settings.RunKeys;
+import io.nonet.cli.internal.settings.Key;
 import io.nonet.pipeline.internal.cluster.ClusterChoice;
 import io.nonet.pipeline.internal.cluster.JobCluster;
-import io.nonet.pipeline.internal.cluster.TopologyKeys;
+import io.nonet.cli.internal.settings.TopologyKeys;
 import io.nonet.scenarios.trial.Balancer;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.ServiceRequest;
@@ -95,9 +95,6 @@ public final class TrialKeys {
 
     public static final Key HOLD = Key.text("hold", "TIME", "Keep each fault this much longer, such as 60s.");
 
-    public static final Key SEED = Key.text(
-            "seed", "N", "The seed for everything random, a whole number. Default: a random one, which is printed.");
-
     /** They do nothing unless a job is disturbed. */
     public static final List<Key> NEED_DISTURBANCE = List.of(CHECK, REQUEST, RECORDS, THROUGH, FROM);
 
@@ -119,7 +116,7 @@ public final class TrialKeys {
                             THROUGH,
                             HOLD,
                             ClusterChoice.PARALLEL,
-                            SEED),
+                            RunKeys.SEED),
                     InputKeys.ALL,
                     List.of(JobCluster.ALLOW_PRIVILEGED))
             .flatMap(List::stream)

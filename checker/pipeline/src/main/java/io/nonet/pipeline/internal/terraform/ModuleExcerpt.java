@@ -3,7 +3,7 @@ package io.nonet.pipeline.internal.terraform;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.nonet.jobs.internal.render.MissingVariables;
-import io.nonet.jobs.internal.render.TemplateLanguage;
+import io.nonet.jobs.internal.model.TemplateLanguage;
 import io.nonet.pipeline.internal.host.Sources;
 import io.nonet.topology.settings.internal.HclText;
 import io.nonet.agentfiles.internal.template.TemplateUse;
@@ -58,7 +58,7 @@ public final class ModuleExcerpt {
 
     /** Where its paths start: first the folder of its module, then that in which Terraform runs. */
     public List<Path> folders() {
-        return List.of(TerraformCode.pathOf(module.folder()), root);
+        return List.of(pathOf(module.folder()), root);
     }
 
     /** Whether a variable of the template may need a placeholder. */
@@ -181,5 +181,9 @@ public final class ModuleExcerpt {
         String type = module.typeOf(name);
         return module.valueOf(name)
                 .map(value -> "variable \"" + name + "\" {\ntype = " + type + "\ndefault = " + value + "\n}\n");
+    }
+
+    static Path pathOf(String key) {
+        return Path.of("/" + key);
     }
 }

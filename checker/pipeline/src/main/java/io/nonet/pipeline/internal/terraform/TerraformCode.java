@@ -34,10 +34,6 @@ public final class TerraformCode {
         return file.toString().substring(1);
     }
 
-    static Path pathOf(String key) {
-        return Path.of("/" + key);
-    }
-
     /**
      * One way in which a template gets its values.
      *
@@ -71,10 +67,10 @@ public final class TerraformCode {
                                 joined(name, nameOf(caller.module(), caller.block())),
                                 own.calledBy(caller.module(), caller.block()).wrongArgument(),
                                 outer -> new ModuleExcerpt(
-                                        own.calledBy(outer, caller.block()), pathOf(root), use, template))));
+                                        own.calledBy(outer, caller.block()), ModuleExcerpt.pathOf(root), use, template))));
             }
             if (calls.isEmpty() || ofCallers.isEmpty()) {
-                Path root = pathOf(use.rootFor(key, use.roots()).orElseThrow());
+                Path root = ModuleExcerpt.pathOf(use.rootFor(key, use.roots()).orElseThrow());
                 calls.addAll(inEachEnvironment(
                         own, name, Optional.empty(), module -> new ModuleExcerpt(module, root, use, template)));
             }
@@ -99,9 +95,9 @@ public final class TerraformCode {
                 new ArrayList<>(List.of(new Call(name, files, Optional.empty(), mistake, excerpt.apply(usual))));
         for (String tfvars : modules.environmentsOf(usual)) {
             calls.add(new Call(
-                    joined(name, sources.name(pathOf(tfvars))),
+                    joined(name, sources.name(ModuleExcerpt.pathOf(tfvars))),
                     files,
-                    Optional.of(pathOf(tfvars)),
+                    Optional.of(ModuleExcerpt.pathOf(tfvars)),
                     mistake,
                     excerpt.apply(modules.withValuesOf(root, tfvars))));
         }
@@ -149,11 +145,11 @@ public final class TerraformCode {
     }
 
     private static List<Path> filesOf(TerraformModule module) {
-        return module.files().stream().map(TerraformCode::pathOf).toList();
+        return module.files().stream().map(ModuleExcerpt::pathOf).toList();
     }
 
     private String nameOf(TerraformModule module, String block) {
-        Path folder = pathOf(module.folder());
+        Path folder = ModuleExcerpt.pathOf(module.folder());
         return block.replaceFirst("^resource ", "")
                 + (folder.equals(sources.root) ? "" : " of " + sources.name(folder));
     }

@@ -1,16 +1,16 @@
 package io.nonet.pipeline.internal.findings;
 
+import io.nonet.cli.internal.settings.TopologyKeys;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.model.Origin;
-import io.nonet.jobs.internal.settings.InputKeys;
-import io.nonet.jobs.internal.settings.Settings;
+import io.nonet.cli.internal.settings.Settings;
 import io.nonet.observe.Observation.JobTried;
-import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.Advice;
 import io.nonet.observe.Observation.JobTried.Details;
-import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Finding;
 import io.nonet.observe.Verdict;
 import io.nonet.pipeline.internal.read.Repository;
 import io.nonet.pipeline.internal.report.JobFinding;
@@ -253,7 +253,7 @@ class JobFindingsTest {
         assertThat(unused(report(
                         accept,
                         ended(Verdict.PASSED, passed("lost-client")),
-                        Settings.NONE.with(InputKeys.STAND_INS, "true"))))
+                        Settings.NONE.with(TopologyKeys.STAND_INS, "true"))))
                 .isEmpty();
         assertThat(unused(tried(accept, Verdict.PASSED, passed("killed-task")))).isEmpty();
         assertThat(unused(tried(accept, Verdict.PASSED))).isEmpty();

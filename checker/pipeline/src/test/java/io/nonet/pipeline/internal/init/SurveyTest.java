@@ -1,13 +1,13 @@
 package io.nonet.pipeline.internal.init;
 
+import io.nonet.cli.internal.settings.TopologyKeys;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.model.ObstacleList;
 import io.nonet.jobs.internal.render.Program;
-import io.nonet.jobs.internal.settings.InputKeys;
-import io.nonet.pipeline.internal.host.Host;
+import io.nonet.cli.internal.host.Host;
 import io.nonet.pipeline.internal.repository.Accepted;
 import io.nonet.pipeline.internal.repository.JobEntry;
 import io.nonet.pipeline.internal.repository.JobsFile;
@@ -86,7 +86,7 @@ class SurveyTest {
         init();
 
         assertThat(jobs())
-                .extracting(job -> job.settings().isOn(InputKeys.STAND_INS))
+                .extracting(job -> job.settings().isOn(TopologyKeys.STAND_INS))
                 .containsExactly(true, false);
     }
 

@@ -1,5 +1,6 @@
 package io.nonet.pipeline.internal.report;
 
+import io.nonet.observe.Finding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -91,7 +92,7 @@ class RepositoryFormatsTest {
                         List.of(),
                         List.of(),
                         Stream.of("Rehearsed a limit " + HOSTILE)
-                                .map(text -> new JobTried.Finding("change", "note", text, Optional.empty()))
+                                .map(text -> new Finding("change", "note", text, Optional.empty()))
                                 .toList(),
                         List.of())));
         RehearsalSummary summary = new RehearsalSummary(Verdict.PASSED, "", List.of(change), List.of(), false);

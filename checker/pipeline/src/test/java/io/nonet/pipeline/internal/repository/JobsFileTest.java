@@ -1,12 +1,13 @@
 package io.nonet.pipeline.internal.repository;
 
+import io.nonet.cli.internal.settings.TopologyKeys;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.nonet.jobs.internal.settings.InputKeys;
-import io.nonet.jobs.internal.settings.Key;
-import io.nonet.jobs.internal.settings.Settings;
-import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
+import io.nonet.pipeline.internal.request.InputKeys;
+import io.nonet.cli.internal.settings.Key;
+import io.nonet.cli.internal.settings.Settings;
+import io.nonet.cli.internal.host.InputFile.WrongFileException;
 import io.nonet.pipeline.internal.request.TrialKeys;
 import io.nonet.pipeline.testing.TestingRepository;
 import io.nonet.scenarios.trial.Disturbance;
@@ -85,7 +86,7 @@ class JobsFileTest {
         List<JobEntry> jobs = repository.all().jobs();
 
         assertThat(jobs).extracting(JobEntry::name).containsExactly("web", "db", "tools/deep/clean");
-        assertThat(jobs.get(1).settings().isOn(InputKeys.STAND_INS)).isTrue();
+        assertThat(jobs.get(1).settings().isOn(TopologyKeys.STAND_INS)).isTrue();
         assertThat(jobs.get(1).settings().paths(InputKeys.VAR_FILE))
                 .containsExactly(repository.folder.resolve("all.vars"));
     }

@@ -2,7 +2,7 @@ package io.nonet.pipeline.internal.repository;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.pipeline.internal.host.UserShell;
+import io.nonet.cli.internal.host.UserShell;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.io.TempDir;

@@ -1,9 +1,9 @@
 package io.nonet.trial.internal.advice;
 
 import io.nonet.jobs.internal.model.Origin;
-import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.Advice;
 import io.nonet.trial.internal.facts.DataLoss;
-import io.nonet.trial.internal.facts.DataLoss.Fate;
+import io.nonet.trial.internal.facts.FileFate;
 import io.nonet.trial.internal.finding.AdviceKind;
 import io.nonet.trial.internal.round.Disk.File;
 import io.nonet.trial.internal.round.Disk.Place;
@@ -37,7 +37,7 @@ public final class DataAdvice {
     /** Makes the advice for lost files. Only if Nomad has stopped the instances in order could it copy their disks. */
     public static DataAdvice of(Group group, DiskRecord disks, DataLoss loss, boolean wasStopped) {
         return new DataAdvice(
-                group, disks, loss.files(Fate.LEFT_BEHIND), loss.files(Fate.NAMED_AFTER_HOST), wasStopped);
+                group, disks, loss.files(FileFate.LEFT_BEHIND), loss.files(FileFate.NAMED_AFTER_HOST), wasStopped);
     }
 
     /** Makes the advice for a task that is known to have lost data. If none of its files is sure to be that, those count that may be. */
@@ -46,7 +46,7 @@ public final class DataAdvice {
         if (!loss.data().isEmpty()) {
             return of(group, disks, loss, wasStopped);
         }
-        DataAdvice found = new DataAdvice(group, disks, loss.files(Fate.MAYBE_LEFT_BEHIND), List.of(), wasStopped);
+        DataAdvice found = new DataAdvice(group, disks, loss.files(FileFate.MAYBE_LEFT_BEHIND), List.of(), wasStopped);
         boolean isInContainer = group.block().tasks().stream()
                 .anyMatch(own -> own.name().equals(task) && own.driver().equals("docker"));
         // Redis writes its first file only after a while, or when it stops.
@@ -76,7 +76,7 @@ public final class DataAdvice {
                     .forEach(disk -> disk.hostNames().forEach((task, name) -> {
                         // Docker's default is the beginning of the container's id.
                         if (name.matches("\\p{XDigit}{12}")
-                                && loss.files(Fate.LEFT_BEHIND).stream()
+                                && loss.files(FileFate.LEFT_BEHIND).stream()
                                         .anyMatch(file -> file.task().equals(task)
                                                 && file.path().contains(name))) {
                             hostName(task);

@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.advice;
 
 import io.nonet.jobs.internal.model.Strategy;
-import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.Advice;
 import io.nonet.trial.internal.finding.AdviceKind;
 import io.nonet.trial.internal.round.BadRelease;
 import io.nonet.trial.internal.round.BadRelease.Defect;

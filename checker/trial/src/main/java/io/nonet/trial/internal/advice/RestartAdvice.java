@@ -3,7 +3,7 @@ package io.nonet.trial.internal.advice;
 import io.nonet.jobs.internal.model.CheckBlock;
 import io.nonet.jobs.internal.model.RestartBlock;
 import io.nonet.jobs.internal.model.ServiceBlock;
-import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.Advice;
 import io.nonet.trial.internal.finding.AdviceKind;
 import io.nonet.trial.internal.round.Group;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package io.nonet.trial.internal.advice;
 import io.nonet.jobs.internal.model.Origin;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
-import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.Advice;
 import io.nonet.scenarios.trial.Balancer;
 import io.nonet.trial.internal.finding.AdviceKind;
 import io.nonet.trial.internal.round.Group;

@@ -6,7 +6,7 @@ import static io.nonet.trial.internal.advice.ServiceAdvice.inTask;
 
 import io.nonet.jobs.internal.model.PortBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
-import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.Advice;
 import io.nonet.trial.internal.finding.AdviceKind;
 import io.nonet.trial.internal.round.Group;
 import java.util.List;

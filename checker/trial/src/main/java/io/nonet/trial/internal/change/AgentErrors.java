@@ -1,7 +1,8 @@
 package io.nonet.trial.internal.change;
 
-import io.nonet.cluster.internal.RunningCluster;
-import io.nonet.cluster.internal.AgentSystem;
+import io.nonet.cluster.internal.running.AgentSystems;
+import io.nonet.cluster.internal.Machines;
+import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.internal.Parallel;
@@ -35,6 +36,8 @@ public final class AgentErrors {
     private static final int LONGEST = 300;
 
     private final Cluster cluster;
+private final Machines machines;
+private final AgentSystems systems;
     private Set<String> usual = Set.of();
 
     private record Logged(String agent, String words) {
@@ -44,8 +47,8 @@ public final class AgentErrors {
         }
     }
 
-    public AgentErrors(Cluster cluster) {
-        this.cluster = cluster;
+    public AgentErrors(Cluster cluster, Machines machines, AgentSystems systems) {
+        this.cluster = cluster; this.machines = machines; this.systems = systems;
     }
 
     /** What the agents have logged since then is not the change's. */
@@ -80,14 +83,14 @@ public final class AgentErrors {
     }
 
     private Stream<Logged> read(Instant since) {
-        return RunningCluster.of(cluster).systems().all().stream()
+        return systems.all().stream()
                 .flatMap(system -> Parallel.map(system.agents(), node -> read(system, node, since)).stream())
                 .flatMap(List::stream);
     }
 
     private List<Logged> read(AgentSystem system, NodeSpec node, Instant since) {
         try {
-            return RunningCluster.of(cluster).machines().of(node)
+            return machines.of(node)
                     .log(system.service(), LINES)
                     .lines()
                     .filter(line -> !line.contains("from=" + ApiProxy.SOURCE) && !line.contains("http: request failed"))

@@ -1,8 +1,7 @@
 package io.nonet.trial.internal.change;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.trial.internal.rollout.AgentRollout;
-import io.nonet.cluster.Cluster;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.trial.internal.rollout.AgentDifference;
@@ -71,9 +70,9 @@ public record KeptOnDisk(AgentDifference change, List<NodeSpec> nodes, String is
     }
 
     /** Words if an agent does not follow it. */
-    public Optional<String> whyIdle(Cluster cluster) {
+    public Optional<String> whyIdle(Machines machines) {
         return nodes.stream()
-                .filter(node -> !RunningCluster.of(cluster).machines().of(node)
+                .filter(node -> !machines.of(node)
                         .exec(LIMIT, List.of("sh", "-c", isUsed))
                         .succeeded())
                 .findFirst()

@@ -106,7 +106,7 @@ public record Lookups(List<Query> queries) {
     private Map<Query, String> errors(int times) {
         Map<Query, String> errors = new ConcurrentHashMap<>();
         Parallel.forEach(
-                StoredState.AT_ONCE,
+                PolicyProbes.AT_ONCE,
                 queries,
                 query -> IntStream.range(0, times)
                         .mapToObj(any -> query.error().get())

@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.change;
 
-import io.nonet.cluster.internal.ClusterSnapshots;
+import io.nonet.cluster.internal.snapshot.ClusterSnapshots;
 import io.nonet.trial.internal.rollout.ChangeValidation;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.VersionCheck;

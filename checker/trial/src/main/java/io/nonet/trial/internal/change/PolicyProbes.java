@@ -1,6 +1,7 @@
 package io.nonet.trial.internal.change;
 
-import static io.nonet.trial.internal.change.StoredState.ANY_ANSWER;
+import io.nonet.cluster.internal.Parallel;
+import static io.nonet.trial.internal.change.PolicyProbes.ANY_ANSWER;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.ApiAnswer;
@@ -21,6 +22,12 @@ import java.util.stream.Stream;
  * tokens are made once, as real ones are before a change.
  */
 final class PolicyProbes {
+    static final int AT_ONCE = 8;
+
+
+    static final Integer[] ANY_ANSWER = {400, 403, 404, 500};
+
+
     private static final List<String> OF_CLUSTER = List.of(
             "/v1/nodes",
             "/v1/agent/members",
@@ -55,7 +62,7 @@ final class PolicyProbes {
 
     /** Runs an action for each of the user's policies, of which there are none without ACLs. */
     private static void each(HttpApi operator, Consumer<JsonNode> action) {
-        StoredState.each(operator.get("/v1/acl/policies").accepting(400, 401).send(), policy -> {
+        each(operator.get("/v1/acl/policies").accepting(400, 401).send(), policy -> {
             if (!policy.path("Name").asText().matches("nonet-.*|global-management|builtin/.*")) {
                 action.accept(policy);
             }
@@ -175,5 +182,14 @@ final class PolicyProbes {
             cluster.timeline().keepSecret(List.of(secret));
             return secret;
         });
+    }
+
+    /** Runs an action for each element of a list, and for none if the agent has refused. */
+    static void each(ApiAnswer list, Consumer<JsonNode> action) {
+        List<JsonNode> items = new ArrayList<>();
+        if (list.status() == 200) {
+            list.json().forEach(items::add);
+        }
+        Parallel.forEach(AT_ONCE, items, action);
     }
 }

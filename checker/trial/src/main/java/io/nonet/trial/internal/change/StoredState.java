@@ -1,8 +1,7 @@
 package io.nonet.trial.internal.change;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.Machines;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.ApiAnswer;
@@ -25,7 +24,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 
 /**
  * Reads the data that Consul and Nomad have stored, and compares it before and after the change that {@code nonet rehearse} tries out. Of a
@@ -39,8 +37,6 @@ import java.util.function.Consumer;
  * </ul>
  */
 public final class StoredState {
-    static final int AT_ONCE = 8;
-    static final Integer[] ANY_ANSWER = {400, 403, 404, 500};
 
     private static final Duration LIMIT = Duration.ofMinutes(5);
     private static final int MOST_UNUSUAL_KEYS = 500;
@@ -76,6 +72,7 @@ public final class StoredState {
             """;
 
     private final Cluster cluster;
+private final Machines machines;
     private final Set<String> ownJobs;
     private final PolicyProbes policies;
     private final WriteProbes writes;
@@ -86,8 +83,8 @@ public final class StoredState {
     private final Set<String> differing = new HashSet<>();
 
     /** @param ownJobs the ids of those that the trial runs, and so changes */
-    public StoredState(Cluster cluster, Set<String> ownJobs) {
-        this.cluster = cluster;
+    public StoredState(Cluster cluster, Machines machines, Set<String> ownJobs) {
+        this.cluster = cluster; this.machines = machines;
         this.ownJobs = ownJobs;
         this.policies = new PolicyProbes(cluster);
         this.writes = new WriteProbes(cluster);
@@ -180,11 +177,11 @@ public final class StoredState {
             readConsul(state);
         }
         HttpApi nomad = cluster.nomad().api();
-        each(nomad.get("/v1/vars").query("namespace", "*").accepting(404).send(), variable -> {
+        PolicyProbes.each(nomad.get("/v1/vars").query("namespace", "*").accepting(404).send(), variable -> {
             String namespace = variable.path("Namespace").asText();
             ApiAnswer answer = nomad.withQuery("namespace", namespace)
                     .get("/v1/var/{+path}", variable.path("Path").asText())
-                    .accepting(ANY_ANSWER)
+                    .accepting(PolicyProbes.ANY_ANSWER)
                     .send();
             state.put(
                     "Nomad's variable " + variable.path("Path").asText() + in(namespace),
@@ -195,7 +192,7 @@ public final class StoredState {
                         writes.askNomad(answer.json()));
             }
         });
-        each(nomad.get("/v1/jobs").query("namespace", "*").send(), job -> {
+        PolicyProbes.each(nomad.get("/v1/jobs").query("namespace", "*").send(), job -> {
             String id = job.path("ID").asText();
             if (!ownJobs.contains(id) && job.path("ParentID").asText().isEmpty()) {
                 state.put(
@@ -208,7 +205,7 @@ public final class StoredState {
     }
 
     private void readConsul(Map<String, String> state) {
-        List<String[]> keys = RunningCluster.of(cluster).machines().of(cluster.topology().consulServers().get(0))
+        List<String[]> keys = machines.of(cluster.topology().consulServers().get(0))
                 .run(LIMIT, "cannot read Consul's keys", List.of("bash", "-c", KEYS))
                 .lines()
                 .map(line -> line.split(" ", 3))
@@ -221,7 +218,7 @@ public final class StoredState {
         HttpApi consul = cluster.consul().api();
         // From 1.21.5 on, Consul refuses to read some keys that it lists.
         Parallel.forEach(
-                AT_ONCE,
+                PolicyProbes.AT_ONCE,
                 keys.stream()
                         .map(key -> key[2])
                         .filter(key ->
@@ -232,7 +229,7 @@ public final class StoredState {
                         "Consul's key " + key + ", read by its name,",
                         "got "
                                 + consul.get("/v1/kv/{+key}", unescaped(key))
-                                        .accepting(ANY_ANSWER)
+                                        .accepting(PolicyProbes.ANY_ANSWER)
                                         .send()
                                         .status()));
         consul.get("/v1/catalog/services")
@@ -241,8 +238,8 @@ public final class StoredState {
                 .properties()
                 .forEach(service -> state.put("Consul's service " + service.getKey(), "exists"));
         for (String kind : KINDS_OF_ENTRY) {
-            each(
-                    consul.get("/v1/config/" + kind).accepting(ANY_ANSWER).send(),
+            PolicyProbes.each(
+                    consul.get("/v1/config/" + kind).accepting(PolicyProbes.ANY_ANSWER).send(),
                     entry -> state.put(
                             "Consul's configuration entry " + kind + " "
                                     + entry.path("Name").asText(),
@@ -252,7 +249,7 @@ public final class StoredState {
 
     /** What would become of a stopped job. Nomad's words stay out, since they may repeat a secret of the job. */
     private static String plan(HttpApi nomad, String id) {
-        ApiAnswer read = nomad.get("/v1/job/{id}", id).accepting(ANY_ANSWER).send();
+        ApiAnswer read = nomad.get("/v1/job/{id}", id).accepting(PolicyProbes.ANY_ANSWER).send();
         if (read.status() != 200 || !(read.json() instanceof ObjectNode job)) {
             return "cannot be read";
         }
@@ -263,7 +260,7 @@ public final class StoredState {
         ObjectNode request = JsonNodeFactory.instance.objectNode().set("Job", job.put("Stop", false));
         ApiAnswer plan = nomad.post("/v1/job/{id}/plan", id)
                 .json(request)
-                .accepting(ANY_ANSWER)
+                .accepting(PolicyProbes.ANY_ANSWER)
                 .send();
         if (plan.status() != 200) {
             return "is refused by nomad job plan";
@@ -282,14 +279,5 @@ public final class StoredState {
 
     private static String in(String namespace) {
         return namespace.equals("default") ? "" : " in the namespace " + namespace;
-    }
-
-    /** Runs an action for each element of a list, and for none if the agent has refused. */
-    static void each(ApiAnswer list, Consumer<JsonNode> action) {
-        List<JsonNode> items = new ArrayList<>();
-        if (list.status() == 200) {
-            list.json().forEach(items::add);
-        }
-        Parallel.forEach(AT_ONCE, items, action);
     }
 }

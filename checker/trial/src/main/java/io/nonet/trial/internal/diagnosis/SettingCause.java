@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.diagnosis;
 
-import io.nonet.observe.Observation.JobTried.Advice;
-import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Advice;
+import io.nonet.observe.Finding;
 import io.nonet.trial.internal.finding.AdviceKind;
 import io.nonet.trial.internal.finding.FindingType;
 import java.util.Optional;

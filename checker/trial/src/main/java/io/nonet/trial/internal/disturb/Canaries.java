@@ -1,6 +1,5 @@
 package io.nonet.trial.internal.disturb;
 
-import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.client.nomad.Deployment;
 import io.nonet.scenarios.trial.Balancer;
 import io.nonet.trial.internal.jobs.TrialJob;
@@ -67,7 +66,7 @@ final class Canaries {
         return allocations.read(allocation).stream()
                 .flatMap(found -> allocations.ports(allocation).values().stream()
                         .map(port ->
-                                RunningCluster.of(context.cluster).machines().of(found.nodeName()).address() + ":" + port));
+                                context.cluster.machines().of(found.nodeName()).address() + ":" + port));
     }
 
     private void note(Group group, int canaries, List<ServiceProbe> probes, long requests) {

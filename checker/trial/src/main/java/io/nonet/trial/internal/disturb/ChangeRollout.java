@@ -1,7 +1,8 @@
 package io.nonet.trial.internal.disturb;
 
+import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.operator.Operator;
 import io.nonet.topology.Agent;
@@ -48,7 +49,7 @@ record ChangeRollout(Rehearsal rehearsal) implements DisturbanceAction {
 
     @Override
     public void run(RoundContext context) {
-        Cluster cluster = context.cluster;
+        RunningCluster cluster = context.cluster;
         Instant begin = cluster.timeline().instant();
         ChangeOutage outage = new ChangeOutage(context, rehearsal.usualFailures);
         ChangeSteps steps = new ChangeSteps(context, rehearsal);
@@ -74,7 +75,7 @@ record ChangeRollout(Rehearsal rehearsal) implements DisturbanceAction {
         rehearsal.madeOn(rehearsal.changed).stream()
                 .flatMap(one -> KeptOnDisk.of(rehearsal.today, rehearsal.next, one).stream())
                 .forEach(setting -> steps.take(
-                        "check that the agents use " + setting.change().key(), () -> setting.whyIdle(cluster)));
+                        "check that the agents use " + setting.change().key(), () -> setting.whyIdle(cluster.machines())));
         if (steps.failure().filter(failure -> !isOutage(failure)).isPresent()) {
             // Whichever step has failed, the result must tell whether the requests recover.
             steps.failingRequests().forEach(context.notes::stillFails);
@@ -127,30 +128,30 @@ record ChangeRollout(Rehearsal rehearsal) implements DisturbanceAction {
     }
 
     private void prepare(RoundContext context, ChangeSteps steps) {
-        Cluster cluster = context.cluster;
+        RunningCluster cluster = context.cluster;
         rehearsal
                 .change
                 .movedVolumes(rehearsal.work.all())
                 .ifPresent(words -> steps.take("compare the folders of the host volumes", () -> Optional.of(words)));
         noteFurtherSteps(steps);
         if (rehearsal.isUpgrade()) {
-            RunningCluster.of(cluster)
+            cluster
                     .provisioner()
                     .prepare(rehearsal.next.topology(), line -> context.story.step(line, () -> {}));
             steps.run("save a snapshot", () -> Operator.on(cluster).saveSnapshot(rehearsal.backup()));
         }
         if (rehearsal.next.topology().like().isPresent()) {
-            steps.take("validate the files with the next versions", () -> validate(cluster));
+            steps.take("validate the files with the next versions", () -> validate(cluster, cluster.machines()));
         }
         rehearsal.agents.aimAt(rehearsal.next);
         if (rehearsal.today.hasAcls(Agent.CONSUL)) {
-            rehearsal.agents.createTokens(RunningCluster.of(cluster).systems().consul());
+            rehearsal.agents.createTokens(cluster.systems().consul());
         }
     }
 
-    private Optional<String> validate(Cluster cluster) {
+    private Optional<String> validate(Cluster cluster, Machines machines) {
         Topology next = rehearsal.next.topology();
-        Machine machine = RunningCluster.of(cluster).machines().of(cluster.topology().nomadServers().get(0));
+        Machine machine = machines.of(cluster.topology().nomadServers().get(0));
         next.agents().stream()
                 .filter(rehearsal.change.agents()::changesVersion)
                 .forEach(agent -> machine.install(agent, next.versions().of(agent)));

@@ -1,11 +1,10 @@
 package io.nonet.trial.internal.disturb;
 
-import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.trial.internal.rollout.AgentRollout;
-import io.nonet.cluster.internal.AgentSystem;
+import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.NotReadyException;
-import io.nonet.cluster.internal.ReadinessCheck;
+import io.nonet.cluster.internal.running.ReadinessCheck;
 import io.nonet.cluster.internal.AgentTimers;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
@@ -93,7 +92,7 @@ final class ChangeSteps {
                     () -> restartOnce(node, agent, areServersMixed));
         }
         if (problem.isPresent() && node.is(agent.servers())) {
-            RunningCluster.of(context.cluster).clients().askServersOtherThan(node);
+            context.cluster.clients().askServersOtherThan(node);
         }
         if (problem.filter(this::isUnrelated).isPresent()) {
             throw new InconclusiveException(problem.get() + ". The change does not explain that.");
@@ -112,14 +111,14 @@ final class ChangeSteps {
             if (isBroken) {
                 rehearsal.agents.restart(node, agent);
             } else {
-                RunningCluster.of(context.cluster).restarts().restart(system, node);
+                context.cluster.restarts().restart(system, node);
             }
         });
         if (problem.isEmpty() && node.is(agent.servers())) {
             var unusedIfMixed = context.waits.until(
                     "the servers have their votes",
                     TO_SETTLE,
-                    () -> RunningCluster.of(context.cluster).readiness().check().problemsOfServers(system).stream()
+                    () -> context.cluster.readiness().check().problemsOfServers(system).stream()
                             .findFirst());
         }
         return problem;
@@ -129,7 +128,7 @@ final class ChangeSteps {
         // With one server, each agent notices its restart.
         context.cluster.topology().nodes().forEach(context.victims::disturbs);
         try {
-            RunningCluster.of(context.cluster).operations().forced(restart);
+            context.cluster.operations().forced(restart);
             return Optional.empty();
         } catch (NotReadyException e) {
             return Optional.of(agent.title() + " does not come back. " + String.join("\n", e.problems()));
@@ -143,11 +142,11 @@ final class ChangeSteps {
     private Optional<String> restartOnce(NodeSpec node, Agent agent, boolean areServersMixed) {
         AgentSystem system = LeaderFaults.system(context, agent);
         Optional<String> id = clientId(node, agent);
-        Optional<String> notBack = comesBack(agent, () -> RunningCluster.of(context.cluster).restarts().restart(system, node));
+        Optional<String> notBack = comesBack(agent, () -> context.cluster.restarts().restart(system, node));
         if (notBack.isPresent()) {
             return notBack;
         }
-        ReadinessCheck readiness = RunningCluster.of(context.cluster).readiness().check().despiteDrains();
+        ReadinessCheck readiness = context.cluster.readiness().check().despiteDrains();
         Supplier<Optional<String>> lostState = () -> areServersMixed ? Optional.empty() : lostState(node, agent, id);
         Optional<String> problem = context.waits.until("the cluster is ready", toComeBack(system), () -> {
             if (node.is(agent.servers())) {
@@ -171,7 +170,7 @@ final class ChangeSteps {
     /** Gossip calls a lost member again, there may be an election, and a server waits for its vote. */
     private Duration toComeBack(AgentSystem system) {
         AgentTimers timers = system.timers();
-        return RunningCluster.of(context.cluster).machines().of(system.servers().get(0))
+        return context.cluster.machines().of(system.servers().get(0))
                 .hostSpeed()
                 .stretch(AgentTimers.RECONNECT_INTERVAL.plus(timers.election()).plus(timers.stabilization()));
     }
@@ -217,7 +216,7 @@ final class ChangeSteps {
     /** It is a step of the runbook, and not a hidden repair. An agent that does not come back may leave nobody to ask. */
     void makeEligible() {
         if (failure.isPresent()
-                || !RunningCluster.of(context.cluster).readiness().check().despiteDrains().problems().isEmpty()) {
+                || !context.cluster.readiness().check().despiteDrains().problems().isEmpty()) {
             return;
         }
         for (NodeStub client : ineligible()) {

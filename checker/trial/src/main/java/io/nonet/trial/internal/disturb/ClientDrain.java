@@ -96,7 +96,7 @@ final class ClientDrain {
 
     /** Restarts an agent that drains its client when it stops. Nobody makes the client eligible again while the jobs are measured. */
     void byRestart() {
-        if (new ClientAgent(context.cluster, client).sparesSystemJobs()) {
+        if (new ClientAgent(context.cluster, context.cluster.machines(), client).sparesSystemJobs()) {
             there.removeIf(one -> context.jobs.groups().stream().anyMatch(group -> group.isSystem() && group.has(one)));
         }
         context.faults.afterwards(() -> {

@@ -47,7 +47,7 @@ final class ClientFaults {
         Duration limit = context.jobs.timers.servers().heartbeatInterval().plus(Polling.SOON);
         context.story.await("wait for a heartbeat of " + away.name(), limit, () -> {
             Heartbeats heartbeats = context.limits.maxOutage().isPresent() && !context.jobs.areBatchJobs()
-                    ? new Heartbeats(context.cluster, context.story)
+                    ? new Heartbeats(context.cluster, context.cluster.systems(), context.story)
                     : context.setup.heartbeats();
             heartbeats.await(away.clients());
         });

@@ -56,7 +56,7 @@ final class CrashingTask implements DisturbanceAction {
     @Override
     public void run(RoundContext context) {
         context.victims
-                .next(this, group -> victim(group).isPresent())
+                .next(this::selectionReason, group -> victim(group).isPresent())
                 .ifPresent(group -> crash(context, group, victim(group).orElseThrow()));
     }
 

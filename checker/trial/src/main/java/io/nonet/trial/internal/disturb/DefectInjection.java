@@ -4,7 +4,6 @@ import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.TaskState;
 import io.nonet.jobs.internal.model.EventType;
-import io.nonet.jobs.internal.standin.BrokenVersions;
 import io.nonet.scenarios.workload.AllocationHealth;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.round.BadRelease;
@@ -43,7 +42,7 @@ final class DefectInjection {
     JobSpec applyTo(JobSpec spec) {
         return switch (defect) {
             case NEVER_STARTS -> BrokenVersions.unstartable(spec, group.block());
-            case NEVER_PASSES -> BrokenVersions.deaf(context.cluster, spec, group.block());
+            case NEVER_PASSES -> BrokenVersions.deaf(context.cluster, context.cluster.machines(), spec, group.block());
             case DIES -> BrokenVersions.marked(spec, group.block());
         };
     }

@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.disturb;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.Readiness;
 import io.nonet.chaos.Fault;
 import io.nonet.chaos.Injection;
 import io.nonet.chaos.MachineFault;
@@ -32,6 +32,7 @@ public final class FaultSteps {
 
     private final Setup setup;
     private final Cluster cluster;
+private final Readiness readiness;
     private final Story story;
     private final Waits waits;
     private final CheckRuns check;
@@ -46,7 +47,7 @@ public final class FaultSteps {
     FaultSteps(Setup setup, CheckRuns check, RoundNotes notes, Queue<Runnable> repairs) {
         this.repairs = repairs;
         this.setup = setup;
-        this.cluster = setup.cluster();
+        this.cluster = setup.cluster(); this.readiness = setup.cluster().readiness();
         this.story = new Story(cluster.timeline());
         this.waits = new Waits(cluster.timeline());
         this.check = check;
@@ -154,11 +155,11 @@ public final class FaultSteps {
         unhealed = story.await(
                 "wait until the cluster is ready",
                 setup.jobs().timers.recovery(),
-                () -> RunningCluster.of(cluster).readiness().check().awaitUnaided());
+                () -> readiness.check().awaitUnaided());
         if (!unhealed.isEmpty()) {
             Notes.incident(cluster.timeline(), notHealed());
             afterwards(() -> {
-                RunningCluster.of(cluster).readiness().check().recover(Polling.READY_AGAIN);
+                readiness.check().recover(Polling.READY_AGAIN);
                 unhealed = List.of();
             });
         }

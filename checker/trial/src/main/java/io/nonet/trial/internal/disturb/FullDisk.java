@@ -1,6 +1,5 @@
 package io.nonet.trial.internal.disturb;
 
-import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.chaos.DiskFault;
 import io.nonet.cluster.Service;
 import io.nonet.topology.NodeSpec;
@@ -25,7 +24,7 @@ final class FullDisk implements DisturbanceAction {
 
     @Override
     public void run(RoundContext context) {
-        NodeSpec leader = LeaderFaults.leader(context, RunningCluster.of(context.cluster).systems().consul());
+        NodeSpec leader = LeaderFaults.leader(context, context.cluster.systems().consul());
         context.faults.withClusterFault(new DiskFault(leader.name(), Service.CONSUL, DiskFault.Failure.FULL), () -> {});
     }
 }

@@ -68,7 +68,7 @@ final class HungTask implements DisturbanceAction {
 
     @Override
     public void run(RoundContext context) {
-        context.victims.next(this, HungTask::hasService).ifPresent(group -> hang(context, group));
+        context.victims.next(this::selectionReason, HungTask::hasService).ifPresent(group -> hang(context, group));
     }
 
     private static boolean hasService(Group group) {
@@ -102,7 +102,7 @@ final class HungTask implements DisturbanceAction {
                 .findFirst();
         try {
             long frozen = context.story.step(
-                    "freeze " + tasks.get(0).description(), () -> Processes.freeze(context.cluster, instance, names));
+                    "freeze " + tasks.get(0).description(), () -> Processes.freeze(context.cluster.machines(), instance, names));
             if (frozen == 0) {
                 context.notes.notShown(
                         job, "Nonet found no process of " + tasks.get(0).description());
@@ -147,7 +147,7 @@ final class HungTask implements DisturbanceAction {
                             computed.filter(any -> wasNoticed && !wasRestarted)));
         } finally {
             context.story.step(
-                    "let what is still frozen go on", () -> Processes.thaw(context.cluster, instance, names));
+                    "let what is still frozen go on", () -> Processes.thaw(context.cluster.machines(), instance, names));
         }
     }
 

@@ -1,11 +1,10 @@
 package io.nonet.trial.internal.disturb;
 
-import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.chaos.Fault;
 import io.nonet.chaos.Injection;
 import io.nonet.chaos.ProcessFault;
 import io.nonet.chaos.ProcessFault.Action;
-import io.nonet.cluster.internal.AgentSystem;
+import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.Service;
 import io.nonet.observe.internal.Notes;
 import io.nonet.scenarios.workload.Polling;
@@ -26,7 +25,7 @@ final class LeaderFaults {
      * says nothing about a job.
      */
     static void moveNomadsLeaderFrom(RoundContext context, NodeSpec client) {
-        AgentSystem nomad = RunningCluster.of(context.cluster).systems().nomad();
+        AgentSystem nomad = context.cluster.systems().nomad();
         if (!client.is(Role.NOMAD_SERVER)) {
             return;
         }
@@ -51,7 +50,7 @@ final class LeaderFaults {
     }
 
     static AgentSystem system(RoundContext context, Agent agent) {
-        return RunningCluster.of(context.cluster).systems().of(agent);
+        return context.cluster.systems().of(agent);
     }
 
     /** Call it just before the leader is hit. Returns the wait for its successor, whose election has the vendor's timers. */

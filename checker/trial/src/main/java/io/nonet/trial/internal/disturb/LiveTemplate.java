@@ -1,6 +1,5 @@
 package io.nonet.trial.internal.disturb;
 
-import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.jobs.internal.model.EventType;
 import io.nonet.jobs.internal.model.TaskBlock;
@@ -52,7 +51,7 @@ public record LiveTemplate(TrialJob job, Group group, Task task, TaskBlock owner
     }
 
     public Machine client() {
-        return RunningCluster.of(job.running.cluster()).machines().of(task.allocation().nodeName());
+        return job.running.cluster().machines().of(task.allocation().nodeName());
     }
 
     boolean hasNewEvent(EventType type) {

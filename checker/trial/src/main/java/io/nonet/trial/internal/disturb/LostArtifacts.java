@@ -1,6 +1,5 @@
 package io.nonet.trial.internal.disturb;
 
-import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Parallel;
@@ -71,7 +70,7 @@ final class LostArtifacts implements DisturbanceAction {
 
     @Override
     public void run(RoundContext context) {
-        context.victims.next(this, LostArtifacts::downloads).ifPresent(group -> replaceWithout(context, group));
+        context.victims.next(this::selectionReason, LostArtifacts::downloads).ifPresent(group -> replaceWithout(context, group));
     }
 
     private static boolean downloads(Group group) {
@@ -91,7 +90,7 @@ final class LostArtifacts implements DisturbanceAction {
         TrialJob job = context.jobs.of(group);
         Allocation instance = context.victims.pickInstance(group);
         List<Machine> clients = context.cluster.topology().nomadClients().stream()
-                .map(node -> RunningCluster.of(context.cluster).machines().of(node))
+                .map(node -> context.cluster.machines().of(node))
                 .toList();
         List<String> block = new ArrayList<>(List.of("sh", "-c", BLOCK, "sh"));
         for (ArtifactServer server : servers(group)) {

@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.disturb;
 
 import io.nonet.chaos.ProcessFault;
-import io.nonet.cluster.internal.AgentSystem;
+import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;

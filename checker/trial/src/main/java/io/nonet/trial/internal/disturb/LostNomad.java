@@ -89,10 +89,10 @@ final class LostNomad implements DisturbanceAction {
                 () -> context.waits.until(
                         "the tasks have given Nomad up",
                         limit,
-                        Waits.that(() -> running.stream().noneMatch(one -> Processes.run(context.cluster, one)))));
+                        Waits.that(() -> running.stream().noneMatch(one -> Processes.run(context.cluster.machines(), one)))));
 
         List<Allocation> ended = running.stream()
-                .filter(one -> !Processes.run(context.cluster, one))
+                .filter(one -> !Processes.run(context.cluster.machines(), one))
                 .toList();
         context.waits.until(
                 "Nomad knows which tasks have ended",

@@ -1,6 +1,5 @@
 package io.nonet.trial.internal.disturb;
 
-import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.chaos.ProcessFault;
 import io.nonet.cluster.Service;
 import io.nonet.jobs.internal.model.TemplateBlock;
@@ -56,7 +55,7 @@ final class LostVault implements DisturbanceAction {
                 .toList();
         context.faults.withFaults(
                 List.of(new ProcessFault(
-                        RunningCluster.of(context.cluster).machines().ofVault().node().name(), Service.VAULT, ProcessFault.Action.KILL)),
+                        context.cluster.machines().ofVault().node().name(), Service.VAULT, ProcessFault.Action.KILL)),
                 "Vault was killed",
                 () -> {
                     LongOutage.await(context, templates, "Vault", FOR_VAULT, ShortTimers.OF_VAULT);

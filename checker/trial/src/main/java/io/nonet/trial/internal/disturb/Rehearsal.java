@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.disturb;
 
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.trial.internal.rollout.AgentRollout;
-import io.nonet.cluster.Cluster;
 import io.nonet.cluster.NotReadyException;
 import io.nonet.cluster.Snapshots;
 import io.nonet.junit.Story;
@@ -16,9 +16,8 @@ import io.nonet.trial.internal.change.FailingTime;
 import io.nonet.trial.internal.change.Lookups;
 import io.nonet.trial.internal.change.PlannedChange;
 import io.nonet.trial.internal.change.StoredState;
-import io.nonet.trial.internal.git.TemporaryFolder;
+import io.nonet.cluster.internal.TemporaryFolder;
 import io.nonet.trial.internal.jobs.InconclusiveException;
-import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.JobObservation;
 import io.nonet.trial.internal.round.ServiceProbe;
 import java.io.IOException;
@@ -46,7 +45,7 @@ public final class Rehearsal implements AutoCloseable {
     final List<Changed> changed = new ArrayList<>();
 
     /** The findings that each job has without any change, by its id. */
-    private Map<String, List<String>> failedBefore = Map.of();
+    Map<String, List<String>> failedBefore = Map.of();
 
     /** Whether the jobs work again after the restarts without the change, before they are started anew. */
     boolean recoversByItself;
@@ -69,40 +68,12 @@ public final class Rehearsal implements AutoCloseable {
     /** @param nanos when, on the timeline */
     record Changed(NodeSpec node, Agent agent, long nanos) {}
 
-    /** Stands for its rounds while a trial is planned. */
-    record Unplanned() implements DisturbanceAction {
-        @Override
-        public Impact impact() {
-            return ChangeRollout.IMPACT;
-        }
-
-        @Override
-        public boolean suitsBatchJobs() {
-            return true;
-        }
-
-        @Override
-        public boolean needsAllServers() {
-            return true;
-        }
-
-        @Override
-        public boolean hasControl() {
-            return false;
-        }
-
-        @Override
-        public void run(RoundContext context) {
-            throw new IllegalStateException("only a rehearsal has a change");
-        }
-    }
-
     /**
      * Gives a new cluster the state to begin with.
      *
      * @param jobs all of the trial, also batch jobs
      */
-    public Rehearsal(Cluster cluster, PlannedChange change, List<AdaptedJob> jobs) {
+    public Rehearsal(RunningCluster cluster, PlannedChange change, List<AdaptedJob> jobs) {
         this.change = change;
         this.made = change.agents().differences().stream()
                 .filter(AgentDifference::isRehearsed)
@@ -111,11 +82,11 @@ public final class Rehearsal implements AutoCloseable {
         this.today = files.get(0);
         this.next = files.get(1);
         this.agents = new AgentRollout(cluster);
-        this.errors = new AgentErrors(cluster);
+        this.errors = new AgentErrors(cluster, cluster.machines(), cluster.systems());
         this.story = new Story(cluster.timeline());
         this.work = new SchedulingProbe(cluster, next.topology(), jobs);
         this.state = new StoredState(
-                cluster, jobs.stream().map(job -> job.spec().id()).collect(Collectors.toSet()));
+                cluster, cluster.machines(), jobs.stream().map(job -> job.spec().id()).collect(Collectors.toSet()));
         try {
             agents.begin(today);
         } catch (NotReadyException e) {
@@ -134,25 +105,10 @@ public final class Rehearsal implements AutoCloseable {
         story.step("read what the cluster has stored", state::remember);
     }
 
-    public DisturbanceAction withoutChange() {
-        return new BaselineRollout(this);
-    }
-
-    /** The round of the change, given the findings that each job has had in the round without it. */
-    public DisturbanceAction rollout(Map<String, List<String>> findings) {
-        failedBefore = Map.copyOf(findings);
-        return new ChangeRollout(this);
-    }
-
     /** Notes for each job what does not count against the change. */
     void noteWhatFailsAnyway(RoundContext context) {
         context.jobs.all.forEach(job ->
                 context.notes.saw(job, new JobObservation.FailsAnyway(failedBefore.getOrDefault(job.id(), List.of()))));
-    }
-
-    /** Empty if no agent has got the change. */
-    public Optional<DisturbanceAction> wayBack() {
-        return changed.isEmpty() ? Optional.empty() : Optional.of(new ChangeRollback(this));
     }
 
     /** Why the change is not safe, if a step has shown that. It stands even if the cluster then cannot be asked about the jobs. */

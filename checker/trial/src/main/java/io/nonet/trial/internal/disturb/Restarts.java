@@ -1,8 +1,7 @@
 package io.nonet.trial.internal.disturb;
 
-import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.client.nomad.NodeStub;
-import io.nonet.cluster.internal.AgentSystem;
+import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
@@ -23,13 +22,13 @@ record Restarts(RoundContext context, ChangeSteps steps, Rehearsal rehearsal, bo
     List<String> run() {
         List<String> leftOut = new ArrayList<>();
         if (rehearsal.needsNomadFirst()) {
-            rollOut(RunningCluster.of(context.cluster).systems().nomad(), leftOut);
+            rollOut(context.cluster.systems().nomad(), leftOut);
             steps.startAnew();
-            rollOut(RunningCluster.of(context.cluster).systems().consul(), leftOut);
+            rollOut(context.cluster.systems().consul(), leftOut);
         } else {
-            RunningCluster.of(context.cluster).systems().all().forEach(system -> rollOut(system, leftOut));
+            context.cluster.systems().all().forEach(system -> rollOut(system, leftOut));
         }
-        for (AgentSystem system : RunningCluster.of(context.cluster).systems().all()) {
+        for (AgentSystem system : context.cluster.systems().all()) {
             if (rehearsal.change.agents().changesVersion(system.agent())) {
                 steps.take(
                         "restart " + system.agent().title() + "'s leader, so that there is an election",

@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.disturb;
 
-import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.junit.Story;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.jobs.Waits;
@@ -16,7 +16,7 @@ public final class RoundContext {
     public final long begin;
 
     public final Setup setup;
-    public final Cluster cluster;
+    public final RunningCluster cluster;
     public final Story story;
     public final Waits waits;
     public final TrialJobs jobs;

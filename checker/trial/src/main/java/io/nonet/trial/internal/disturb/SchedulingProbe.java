@@ -1,10 +1,10 @@
 package io.nonet.trial.internal.disturb;
 
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.junit.internal.FailureWords;
 import io.nonet.jobs.internal.parse.JobParser;
 import io.nonet.jobs.internal.prepare.JobAdapter;
 import io.nonet.client.ApiException;
-import io.nonet.cluster.Cluster;
 import io.nonet.jobs.internal.model.Origin;
 import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * Has Nomad place and start new allocations after a change of the agents, since some changes break only new tasks. Each method returns why
  * it has failed.
  */
-record SchedulingProbe(Cluster cluster, Topology next, List<AdaptedJob> all) {
+record SchedulingProbe(RunningCluster cluster, Topology next, List<AdaptedJob> all) {
     private static final String PROBE = """
             job "nonet-probe" {
               type        = "batch"
@@ -106,7 +106,7 @@ record SchedulingProbe(Cluster cluster, Topology next, List<AdaptedJob> all) {
                         pool,
                         client.name(),
                         driver.label()));
-        return run(List.of(JobAdapter.of(file, one -> JobParser.of(one).parse(cluster))))
+        return run(List.of(JobAdapter.of(file, one -> JobParser.of(one).parse(cluster, cluster.directory(), cluster.machines(), cluster.systems()))))
                 .map(words -> "A new task does not run on " + client.name() + ". " + words);
     }
 

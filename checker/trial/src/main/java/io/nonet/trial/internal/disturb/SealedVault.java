@@ -1,6 +1,5 @@
 package io.nonet.trial.internal.disturb;
 
-import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.chaos.SealFault;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.jobs.internal.model.EventType;
@@ -30,7 +29,7 @@ final class SealedVault {
                 .map(Allocation::id)
                 .collect(Collectors.toSet());
         context.faults.during(
-                new SealFault(RunningCluster.of(context.cluster).machines().ofVault().node().name()), () -> {
+                new SealFault(context.cluster.machines().ofVault().node().name()), () -> {
                     action.run();
                     List<TrialJob> hit = context.jobs.groups().stream()
                             .filter(group -> group.usesVault() && !context.victims.spared(group))

@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.disturb;
 
-import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.scenarios.trial.JobCheck;
 import io.nonet.jobs.internal.steps.Heartbeats;
 import io.nonet.trial.internal.jobs.TrialJobs;
@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * @param dependencies who calls whom; empty until a disturbance has needed that
  */
 public record Setup(
-        Cluster cluster,
+        RunningCluster cluster,
         TrialJobs jobs,
         Clients clients,
         Disks disks,

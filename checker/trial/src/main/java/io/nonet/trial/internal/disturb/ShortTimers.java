@@ -1,6 +1,7 @@
 package io.nonet.trial.internal.disturb;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.Readiness;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Parallel;
@@ -45,10 +46,12 @@ public final class ShortTimers implements AutoCloseable {
     private static final int PORT = 8299;
 
     private final Cluster cluster;
+private final Machines machines;
+private final Readiness readiness;
     private boolean isApplied;
 
-    public ShortTimers(Cluster cluster) {
-        this.cluster = cluster;
+    public ShortTimers(Cluster cluster, Machines machines, Readiness readiness) {
+        this.cluster = cluster; this.machines = machines; this.readiness = readiness;
     }
 
     /** Restarts the clients' agents with them, unless they have them. Returns whether the jobs are healthy then. */
@@ -96,7 +99,7 @@ public final class ShortTimers implements AutoCloseable {
                     }
                   }
                 }
-                """.formatted(PORT, RunningCluster.of(cluster).machines().ofVault().address(), Port.VAULT_HTTPS.number(), LEASE.toSeconds());
+                """.formatted(PORT, machines.ofVault().address(), Port.VAULT_HTTPS.number(), LEASE.toSeconds());
         return List.of(
                 new MachineFile(SERVICE + "/nginx.conf", proxy, 0600),
                 new MachineFile(SERVICE + "/run", "#!/bin/sh\nexec nginx -p \"$PWD\" -e errors -c nginx.conf\n", 0700));
@@ -140,10 +143,10 @@ public final class ShortTimers implements AutoCloseable {
 
     private void restartAfter(Consumer<Machine> change) {
         Parallel.forEach(cluster.topology().nomadClients(), client -> {
-            change.accept(RunningCluster.of(cluster).machines().of(client));
-            new ClientAgent(cluster, client).restartWithoutLeaving();
+            change.accept(machines.of(client));
+            new ClientAgent(cluster, machines, client).restartWithoutLeaving();
         });
-        RunningCluster.of(cluster).readiness().check().recover(Polling.READY_AGAIN);
+        readiness.check().recover(Polling.READY_AGAIN);
     }
 
     /** Restores the usual timers, also on an interrupted thread. */

@@ -1,7 +1,8 @@
 package io.nonet.trial.internal.disturb;
 
-import io.nonet.cluster.internal.RunningCluster;
-import io.nonet.cluster.internal.AgentSystem;
+import io.nonet.cluster.internal.running.AgentSystems;
+import io.nonet.cluster.internal.Machines;
+import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.KnownDifference;
 import io.nonet.cluster.internal.Parallel;
@@ -25,14 +26,16 @@ final class StockElection {
 
     private final RoundContext context;
     private final Cluster cluster;
+private final Machines machines;
+private final AgentSystems systems;
     private final AgentSystem consul;
     private final long begin;
 
     /** Call it just before the leader is hit. */
     StockElection(RoundContext context) {
         this.context = context;
-        this.cluster = context.cluster;
-        this.consul = RunningCluster.of(cluster).systems().consul();
+        this.cluster = context.cluster; this.machines = context.cluster.machines(); this.systems = context.cluster.systems();
+        this.consul = systems.consul();
         context.faults.afterwards(() -> restore(consul.servers()));
         context.story.step(
                 "give Consul's servers their default timers", () -> Parallel.forEach(consul.servers(), this::slowDown));
@@ -46,12 +49,12 @@ final class StockElection {
     }
 
     private void slowDown(NodeSpec server) {
-        RunningCluster.of(cluster).machines().of(server)
+        machines.of(server)
                 .write(List.of(new MachineFile(FILE, "{\"performance\": {\"raft_multiplier\": 5}}", 0644)));
         try {
             cluster.consul(server).agent().reload();
         } finally {
-            RunningCluster.of(cluster).machines().of(server).run(Polling.SOON, "cannot remove " + FILE, List.of("rm", FILE));
+            machines.of(server).run(Polling.SOON, "cannot remove " + FILE, List.of("rm", FILE));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.nonet.trial.internal.disturb;
 
-import io.nonet.cluster.internal.RunningCluster;
+import java.util.function.BiFunction;
+import io.nonet.cluster.internal.running.ClusterClients;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.client.nomad.Allocation;
@@ -37,6 +38,7 @@ public final class TargetPicker {
 
     private final Setup setup;
     private final Cluster cluster;
+private final ClusterClients clusterClients;
     private final TrialJobs jobs;
     private final Set<Group> aimedAt = new LinkedHashSet<>();
     private final Set<Group> hit = new HashSet<>();
@@ -56,7 +58,7 @@ public final class TargetPicker {
 
     TargetPicker(Setup setup, Random random) {
         this.setup = setup;
-        this.cluster = setup.cluster();
+        this.cluster = setup.cluster(); this.clusterClients = setup.cluster().clients();
         this.jobs = setup.jobs();
         this.random = random;
     }
@@ -75,8 +77,8 @@ public final class TargetPicker {
      * The next group for a disturbance that hits one at a time. Unless the user has named a service, it aims only at the groups for which it
      * runs by default, if there are any.
      */
-    Optional<Group> next(DisturbanceAction action, Predicate<Group> which) {
-        Predicate<Group> callsForIt = group -> action.selectionReason(group, new Members(jobs.groups()))
+    Optional<Group> next(BiFunction<Group, Members, Optional<SelectionReason>> selectionReason, Predicate<Group> which) {
+        Predicate<Group> callsForIt = group -> selectionReason.apply(group, new Members(jobs.groups()))
                 .filter(SelectionReason::isDefault)
                 .isPresent();
         boolean narrows = setup.service().isEmpty() && jobs.groups().stream().anyMatch(callsForIt);
@@ -207,7 +209,7 @@ public final class TargetPicker {
     NodeSpec disturbs(NodeSpec node) {
         setup.disturbed().put(node.name(), cluster.timeline().nanos());
         if (node.is(Role.NOMAD_CLIENT)) {
-            RunningCluster.of(cluster).clients().askServersOtherThan(node);
+            clusterClients.askServersOtherThan(node);
         }
         return node;
     }

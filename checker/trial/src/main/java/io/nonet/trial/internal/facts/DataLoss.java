@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  *
  * @param unseen the folders that have more files than were looked at
  */
-public record DataLoss(List<Outcome> outcomes, Map<String, Place> unseen) {
+public record DataLoss(List<FileOutcome> outcomes, Map<String, Place> unseen) {
     /** A user knows a database by the files that it works on, and by its large ones. */
     private static final Comparator<File> TELLING = Comparator.comparing((File file) -> !file.has(Disk.Sign.OPEN))
             .thenComparing(file -> !file.has(Disk.Sign.SYNCED))
@@ -31,29 +31,6 @@ public record DataLoss(List<Outcome> outcomes, Map<String, Place> unseen) {
     public DataLoss {
         outcomes = List.copyOf(outcomes);
     }
-
-    /** What became of a file. */
-    public enum Fate {
-        /** Data whose process went on, or in a storage whose files the new process uses. */
-        TAKEN_UP,
-        /** Data that the replacement does not have. */
-        LEFT_BEHIND,
-        /** Data that is still there, while the replacement works on a new copy beside it. */
-        NOT_USED,
-        /** Data that is still there beside a new copy, where both copies have their container's host name in their path. */
-        NAMED_AFTER_HOST,
-        /** Data that is smaller or gone since a restart, while nothing beside it has taken its place. */
-        SHRUNK,
-        /** The replacement did not get it, and it may be data. */
-        MAYBE_LEFT_BEHIND,
-        /** Data in a storage that is still there, with no sign that the replacement uses it. */
-        MAYBE_NOT_USED,
-        /** The replacement does not have it, and it is no data. */
-        NO_DATA
-    }
-
-    /** A file, its fate, and the client on which it was written. */
-    public record Outcome(File file, Fate fate, String client) {}
 
     /** What a group has lost in a round. */
     public static DataLoss of(DiskRecord disks) {
@@ -66,7 +43,7 @@ public record DataLoss(List<Outcome> outcomes, Map<String, Place> unseen) {
      * @param getsWrites whether it gets requests that are meant to change something
      */
     public static DataLoss of(DiskRecord disks, Predicate<File> ignored, boolean getsWrites) {
-        List<Outcome> outcomes = new ArrayList<>();
+        List<FileOutcome> outcomes = new ArrayList<>();
         Map<String, Place> unseen = new TreeMap<>();
         for (DiskRecord.Change change : disks.changes()) {
             for (Disk disk : change.before()) {
@@ -94,15 +71,15 @@ public record DataLoss(List<Outcome> outcomes, Map<String, Place> unseen) {
 
     /** The data that replacements run without. */
     public List<File> data() {
-        return files(Fate.LEFT_BEHIND, Fate.NOT_USED, Fate.NAMED_AFTER_HOST);
+        return files(FileFate.LEFT_BEHIND, FileFate.NOT_USED, FileFate.NAMED_AFTER_HOST);
     }
 
     /** The files with one of these fates, the most telling first. */
-    public List<File> files(Fate... fates) {
-        return with(fates).map(Outcome::file).sorted(TELLING).toList();
+    public List<File> files(FileFate... fates) {
+        return with(fates).map(FileOutcome::file).sorted(TELLING).toList();
     }
 
-    private Stream<Outcome> with(Fate... fates) {
+    private Stream<FileOutcome> with(FileFate... fates) {
         return outcomes.stream().filter(outcome -> List.of(fates).contains(outcome.fate()));
     }
 
@@ -111,11 +88,11 @@ public record DataLoss(List<Outcome> outcomes, Map<String, Place> unseen) {
         // Many images have more files than are looked at.
         boolean sawAll = unseen.values().stream().allMatch(Place.OTHER::equals);
         boolean isSure = sawAll
-                && files(Fate.SHRUNK, Fate.MAYBE_LEFT_BEHIND, Fate.MAYBE_NOT_USED)
+                && files(FileFate.SHRUNK, FileFate.MAYBE_LEFT_BEHIND, FileFate.MAYBE_NOT_USED)
                         .isEmpty();
         return data().isEmpty()
                 ? Optional.of(true)
-                        .filter(any -> isSure && !files(Fate.TAKEN_UP).isEmpty())
+                        .filter(any -> isSure && !files(FileFate.TAKEN_UP).isEmpty())
                 : Optional.of(false);
     }
 
@@ -126,17 +103,17 @@ public record DataLoss(List<Outcome> outcomes, Map<String, Place> unseen) {
                 .toList();
     }
 
-    public Optional<String> paths(Fate... fates) {
+    public Optional<String> paths(FileFate... fates) {
         return Optional.of(files(fates).stream().map(File::path).distinct().toList())
                 .filter(paths -> !paths.isEmpty())
                 .map(Phrases::some);
     }
 
-    public Optional<String> where(Fate fate) {
+    public Optional<String> where(FileFate fate) {
         return paths(fate)
                 .map(paths -> paths + ", written on "
                         + Phrases.some(with(fate)
-                                .map(Outcome::client)
+                                .map(FileOutcome::client)
                                 .distinct()
                                 .sorted()
                                 .toList()));

@@ -2,8 +2,8 @@ package io.nonet.trial.internal.facts;
 
 import io.nonet.client.nomad.TaskState;
 import io.nonet.trial.internal.facts.DataFiles.Weight;
-import io.nonet.trial.internal.facts.DataLoss.Fate;
-import io.nonet.trial.internal.facts.DataLoss.Outcome;
+import io.nonet.trial.internal.facts.FileFate;
+import io.nonet.trial.internal.facts.FileOutcome;
 import io.nonet.trial.internal.round.Disk;
 import io.nonet.trial.internal.round.Disk.File;
 import io.nonet.trial.internal.round.Disk.Sign;
@@ -50,16 +50,16 @@ final class FileHandover {
     }
 
     /** One for each file that matters, or that a user may miss. */
-    List<Outcome> outcomes() {
-        List<Outcome> outcomes = new ArrayList<>();
+    List<FileOutcome> outcomes() {
+        List<FileOutcome> outcomes = new ArrayList<>();
         old.files()
                 .forEach((key, file) -> fate(key, file)
                         .ifPresent(fate -> outcomes.add(
-                                new Outcome(file, fate, old.allocation().nodeName()))));
+                                new FileOutcome(file, fate, old.allocation().nodeName()))));
         return outcomes;
     }
 
-    private Optional<Fate> fate(String key, File file) {
+    private Optional<FileFate> fate(String key, File file) {
         Weight weight = files.weight(key);
         // Its own storage may be in use by an instance that is no heir, as a shared volume is.
         boolean isHidden = after.stream()
@@ -73,44 +73,44 @@ final class FileHandover {
         }
         if (versions(heirs, key).anyMatch(file::hasContentOf)) {
             if (weight.isAtLeast(Weight.DATA) && isTakenUp(key, file)) {
-                return Optional.of(Fate.TAKEN_UP);
+                return Optional.of(FileFate.TAKEN_UP);
             }
             // A new database equals one that nobody has written to.
-            return Optional.of(Fate.MAYBE_LEFT_BEHIND).filter(any -> weight == Weight.LIVE);
+            return Optional.of(FileFate.MAYBE_LEFT_BEHIND).filter(any -> weight == Weight.LIVE);
         }
         // In a data folder, a name carries meaning, too.
         if (!weight.isAtLeast(Weight.DATA) && contents.contains(content(file))) {
             return Optional.empty();
         }
         return switch (weight) {
-            case LIVE, DATA -> Optional.of(Fate.LEFT_BEHIND);
-            case UNSURE -> Optional.of(Fate.MAYBE_LEFT_BEHIND);
+            case LIVE, DATA -> Optional.of(FileFate.LEFT_BEHIND);
+            case UNSURE -> Optional.of(FileFate.MAYBE_LEFT_BEHIND);
             default ->
-                Optional.of(Fate.NO_DATA)
+                Optional.of(FileFate.NO_DATA)
                         .filter(any -> versions(heirs, key).findAny().isEmpty() || files.hasChanged(key, file));
         };
     }
 
-    private Optional<Fate> inKeptStorage(String key, File file) {
+    private Optional<FileFate> inKeptStorage(String key, File file) {
         if (wentOn(task -> true)) {
-            return Optional.of(Fate.TAKEN_UP);
+            return Optional.of(FileFate.TAKEN_UP);
         }
         boolean isWhole = versions(after, key)
                 .anyMatch(later -> later.hasContentOf(file)
                         || (later.storage().equals(file.storage()) && later.size() >= file.size()));
         boolean isInUse = wentOn(file.task()::equals) || isStorageTakenUp(file);
         if (!isWhole && !wasTidied(key, file)) {
-            return Optional.of(Fate.SHRUNK);
+            return Optional.of(FileFate.SHRUNK);
         }
         boolean isUntouched = versions(after, key).allMatch(later -> !isUsed(later) && !later.has(Sign.WRITTEN));
         if (isWhole && isUntouched && hasTwinNamedAfterHost(key, file)) {
-            return Optional.of(isInUse ? Fate.MAYBE_NOT_USED : Fate.NAMED_AFTER_HOST);
+            return Optional.of(isInUse ? FileFate.MAYBE_NOT_USED : FileFate.NAMED_AFTER_HOST);
         }
         if (isInUse) {
-            return Optional.of(Fate.TAKEN_UP);
+            return Optional.of(FileFate.TAKEN_UP);
         }
         boolean isReplaced = isWhole && isUntouched && files.weight(key) == Weight.LIVE && hasOpenTwin(key, file);
-        return Optional.of(isReplaced ? Fate.NOT_USED : Fate.MAYBE_NOT_USED);
+        return Optional.of(isReplaced ? FileFate.NOT_USED : FileFate.MAYBE_NOT_USED);
     }
 
     /** Whether these tasks still have the processes that they had. */

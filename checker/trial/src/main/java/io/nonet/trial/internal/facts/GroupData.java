@@ -2,7 +2,7 @@ package io.nonet.trial.internal.facts;
 
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
-import io.nonet.trial.internal.facts.DataLoss.Fate;
+import io.nonet.trial.internal.facts.FileFate;
 import io.nonet.trial.internal.round.Disk;
 import io.nonet.trial.internal.round.DiskRecord;
 import io.nonet.trial.internal.round.DisturbanceEffect;
@@ -130,7 +130,7 @@ public final class GroupData {
     /** Whether anything says that it has state, which is no cache. */
     public boolean mayHaveState() {
         return !isAllCache()
-                && (files.outcomes().stream().anyMatch(outcome -> outcome.fate() != Fate.NO_DATA)
+                && (files.outcomes().stream().anyMatch(outcome -> outcome.fate() != FileFate.NO_DATA)
                         || !unnamedVolumes.isEmpty()
                         || !atStop.isEmpty()
                         || !emptyVolumes.isEmpty()
@@ -166,7 +166,7 @@ public final class GroupData {
     }
 
     private List<String> tasksThatKeptFiles() {
-        return files.files(Fate.TAKEN_UP).stream().map(Disk.File::task).toList();
+        return files.files(FileFate.TAKEN_UP).stream().map(Disk.File::task).toList();
     }
 
     /** The paths that may be for data, of the main tasks of which neither records nor files show that they keep any. */
@@ -176,7 +176,7 @@ public final class GroupData {
                 .flatMap(disk -> disk.unnamedByTask().stream())
                 .filter(volume -> unnamedVolumes.contains(volume.path()));
         Stream<Disk.Folder> left =
-                files.files(Fate.MAYBE_LEFT_BEHIND).stream().map(file -> new Disk.Folder(file.task(), file.path()));
+                files.files(FileFate.MAYBE_LEFT_BEHIND).stream().map(file -> new Disk.Folder(file.task(), file.path()));
         List<String> unproven = group.mainTasks()
                 .map(TaskBlock::name)
                 .filter(task -> !hasAllRecords(task) && !tasksThatKeptFiles().contains(task) && !servesCache(task))

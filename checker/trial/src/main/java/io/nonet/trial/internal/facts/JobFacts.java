@@ -37,12 +37,6 @@ public final class JobFacts implements Located {
         releases = groups.stream().flatMap(group -> group.release.stream()).toList();
     }
 
-    public List<ObservationFacts> observations() {
-        return record.observations().stream()
-                .map(seen -> new ObservationFacts(this, seen))
-                .toList();
-    }
-
     /** Empty if it did not come back. What Nonet has brought back after a bad release would not be back. */
     public Optional<Duration> backAfter() {
         List<BadRelease> harmful = record.badReleases().stream()
@@ -79,4 +73,10 @@ public final class JobFacts implements Located {
                 seen -> seen.hasHealthy() && seen.after().size() >= seen.group().count());
         return Collections.min(record.groups(), completeLast).group().origin();
     }
+
+
+    public static List<JobFacts> jobs(RoundFacts round) {
+        return round.record.jobs().stream().map(job -> new JobFacts(round, job)).toList();
+    }
+
 }

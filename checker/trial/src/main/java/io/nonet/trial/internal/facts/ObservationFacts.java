@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.facts;
 
+import java.util.List;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.JobObservation;
 import io.nonet.trial.internal.round.RoundRecord;
@@ -13,4 +14,12 @@ public record ObservationFacts(JobFacts job, JobObservation observation) {
     public Group group(String name) {
         return job.record.group(name);
     }
+
+
+    public static List<ObservationFacts> observations(JobFacts job) {
+        return job.record.observations().stream()
+                .map(seen -> new ObservationFacts(job, seen))
+                .toList();
+    }
+
 }

@@ -9,7 +9,6 @@ import io.nonet.trial.internal.round.RoundRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -28,10 +27,6 @@ public final class RoundFacts {
         this.check = record.check().map(runs -> CheckFacts.of(record, runs));
         record.groups()
                 .forEach(seen -> events.put(seen.group(), TaskEvents.since(seen.group(), seen.before(), seen.seen())));
-    }
-
-    public List<JobFacts> jobs() {
-        return record.jobs().stream().map(job -> new JobFacts(this, job)).toList();
     }
 
     public TaskEvents events(GroupRecord seen) {

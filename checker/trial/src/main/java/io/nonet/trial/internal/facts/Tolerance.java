@@ -1,8 +1,6 @@
 package io.nonet.trial.internal.facts;
 
-import io.nonet.observe.Observation.JobTried;
 import io.nonet.scenarios.workload.Answered;
-import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
@@ -13,7 +11,6 @@ import io.nonet.trial.internal.round.RoundRecord.Traffic;
 import io.nonet.trial.internal.round.ServiceProbe;
 import io.nonet.trial.internal.round.Span;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +28,7 @@ public final class Tolerance {
     private static final Duration LONGEST_ELECTION = Duration.ofSeconds(15);
 
     /** A reason for which requests may fail. The column has the first that applies. */
-    private enum Allowance {
+    enum Allowance {
         LOST_SINGLE("all (single instance)"),
         ELECTION("some (election)"),
         NO_OUTAGE("none (--max-outage)"),
@@ -41,7 +38,7 @@ public final class Tolerance {
         RETRY("some (--retry)"),
         NONE("none (no crash)");
 
-        private final String words;
+        final String words;
 
         Allowance(String words) {
             this.words = words;
@@ -49,7 +46,7 @@ public final class Tolerance {
     }
 
     public final Limits limits;
-    private final Set<Allowance> allowances;
+    final Set<Allowance> allowances;
     private final Requests requests;
     private final boolean isSingle;
     private final boolean isReplicated;
@@ -83,7 +80,7 @@ public final class Tolerance {
         }
     }
 
-    private static Set<Allowance> ofAnyJob(Impact impact, Limits limits) {
+    static Set<Allowance> ofAnyJob(Impact impact, Limits limits) {
         Set<Allowance> allowances = EnumSet.of(
                 switch (impact.kind()) {
                     case CRASH -> Allowance.CRASH;
@@ -139,20 +136,5 @@ public final class Tolerance {
     public static boolean checkMayFail(Impact impact, Limits limits, List<Group> groups) {
         return impact.kind() != Kind.GRACEFUL
                 || groups.stream().anyMatch(group -> mayBeDown(impact, limits, group.count()));
-    }
-
-    /** Which requests to these services may fail, and why, in a few words. */
-    public static String words(Impact impact, Limits limits, List<ServiceFacts> services) {
-        Set<Allowance> all = ofAnyJob(impact, limits);
-        services.forEach(service -> all.addAll(service.tolerance.allowances));
-        return Collections.min(all).words;
-    }
-
-    /** Says which requests to a job that was judged may fail, and why. If one of its services has failed, it tells what that has exceeded. */
-    public static String words(JobFacts job, JobTried result) {
-        if (FindingType.FAILED_REQUESTS.isIn(result) && job.impact.kind() != Kind.CRASH) {
-            return job.limits.retries() ? "none after a retry" : Allowance.NONE.words;
-        }
-        return FindingType.DEPENDENCY.isIn(result) ? "all, if answered" : words(job.impact, job.limits, job.services);
     }
 }

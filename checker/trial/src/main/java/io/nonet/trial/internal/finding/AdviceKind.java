@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.finding;
 
-import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.Advice;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;

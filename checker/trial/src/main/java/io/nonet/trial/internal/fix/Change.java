@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.fix;
 
-import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.Advice;
 import io.nonet.trial.internal.diagnosis.AdviceFilter;
 import java.util.Set;
 

@@ -1,5 +1,8 @@
 package io.nonet.trial.internal.fix;
 
+import io.nonet.cluster.internal.running.AgentSystems;
+import io.nonet.cluster.internal.Machines;
+import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.jobs.internal.parse.JobRefusal;
 import io.nonet.jobs.internal.running.ClusterJob;
 import io.nonet.client.nomad.Job;
@@ -17,12 +20,12 @@ import java.util.List;
 import java.util.Optional;
 
 /** Runs the trials of {@code --fix} one after another on a cluster that is already running, and that may have other jobs. */
-public record SameCluster(Cluster cluster) {
+public record SameCluster(Cluster cluster, ClusterDirectory directory, Machines machines, AgentSystems systems) {
     /** Returns once its jobs are gone, since the next trial must find room and start anew. */
     public TrialOutcome run(TrialRequest request) {
         ParsedJobs parsed;
         try {
-            parsed = ParsedJobs.on(cluster, request);
+            parsed = ParsedJobs.on(cluster, directory, machines, systems, request);
         } catch (JobFileException e) {
             return TrialOutcome.refused(request, JobRefusal.obstacle(e));
         }
@@ -44,7 +47,7 @@ public record SameCluster(Cluster cluster) {
 
     private void removeChangedAfter(long index, List<RunningJob> jobs) {
         TrialJobs.remove(
-                cluster, jobs.stream().filter(job -> lastChange(job) > index).toList());
+                cluster, systems, jobs.stream().filter(job -> lastChange(job) > index).toList());
     }
 
     /** The Raft index at which a job of that name was last submitted; 0 if there is none. */

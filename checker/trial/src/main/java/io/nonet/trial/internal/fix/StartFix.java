@@ -4,7 +4,7 @@ import io.nonet.jobs.internal.edit.NotEditableException;
 import io.nonet.observe.Diagnosis.Evidence;
 import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Diagnosis.Severity;
-import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.Advice;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.fix.FoundChanges.Decision;

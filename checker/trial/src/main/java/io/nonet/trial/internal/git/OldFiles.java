@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.git;
 
+import io.nonet.cluster.internal.TemporaryFolder;
 import io.nonet.jobs.internal.outline.ReadFiles;
 import io.nonet.jobs.internal.outline.Reading;
 import io.nonet.support.internal.FileErrors;

@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.jobs;
 
+import io.nonet.cluster.internal.Machines;
 import io.nonet.junit.internal.FailureWords;
-import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
@@ -36,6 +36,7 @@ public final class AppArmorProfiles {
     private static final Duration TO_FAIL_AGAIN = Duration.ofSeconds(30);
 
     private final Cluster cluster;
+private final Machines machines;
     private final Story story;
 
     /** A process to which a profile has denied something, and which has not exited with 0. */
@@ -46,8 +47,8 @@ public final class AppArmorProfiles {
         }
     }
 
-    public AppArmorProfiles(Cluster cluster) {
-        this.cluster = cluster;
+    public AppArmorProfiles(Cluster cluster, Machines machines) {
+        this.cluster = cluster; this.machines = machines;
         this.story = new Story(cluster.timeline());
     }
 
@@ -59,7 +60,7 @@ public final class AppArmorProfiles {
      */
     public void requireNoneToBlame(TrialJobs jobs, String failure) {
         List<Machine> clients = cluster.topology().nomadClients().stream()
-                .flatMap(client -> RunningCluster.of(cluster).machines().find(client).stream())
+                .flatMap(client -> machines.find(client).stream())
                 .toList();
         List<Denial> denials;
         try {

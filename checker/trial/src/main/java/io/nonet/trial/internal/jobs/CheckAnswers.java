@@ -1,9 +1,9 @@
 package io.nonet.trial.internal.jobs;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.jobs.internal.running.SubmittedJob;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.Allocation;
-import io.nonet.cluster.Cluster;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.start.CheckAnswer;
@@ -30,7 +30,7 @@ public final class CheckAnswers {
     private CheckAnswers() {}
 
     /** None if the agent does not answer. */
-    public static List<CheckAnswer> of(TrialJob job, Allocation allocation) {
+    public static List<CheckAnswer> of(SubmittedJob job, Allocation allocation) {
         if (!allocation.isRunning()) {
             return List.of();
         }
@@ -44,14 +44,14 @@ public final class CheckAnswers {
         }
     }
 
-    private static Stream<CheckAnswer> inConsul(TrialJob job, Allocation allocation) {
-        Cluster cluster = job.running.cluster();
-        List<ServiceBlock> services = job.model.servicesInConsul();
+    private static Stream<CheckAnswer> inConsul(SubmittedJob job, Allocation allocation) {
+        RunningCluster cluster = job.cluster();
+        List<ServiceBlock> services = job.model().servicesInConsul();
         if (services.isEmpty()) {
             return Stream.empty();
         }
         return cluster
-                .consul(RunningCluster.of(cluster).machines().of(allocation.nodeName()).node())
+                .consul(cluster.machines().of(allocation.nodeName()).node())
                 .withCallTimeout(Duration.ofSeconds(3))
                 .services()
                 .checks()
@@ -75,16 +75,16 @@ public final class CheckAnswers {
                 });
     }
 
-    private static Stream<CheckAnswer> inNomad(TrialJob job, Allocation allocation) {
-        if (job.model.servicesInNomad().isEmpty()) {
+    private static Stream<CheckAnswer> inNomad(SubmittedJob job, Allocation allocation) {
+        if (job.model().servicesInNomad().isEmpty()) {
             return Stream.empty();
         }
-        return job.running.nomad().allocations().checks(allocation.id()).stream()
+        return job.nomad().allocations().checks(allocation.id()).stream()
                 .filter(result ->
                         result.status().equals("failure") && !result.mode().equals("readiness"))
                 .map(result -> new CheckAnswer(
                         pointer(
-                                job.model.servicesInNomad(),
+                                job.model().servicesInNomad(),
                                 allocation,
                                 service -> service.mayBeNamed(result.service())),
                         result.check(),
@@ -105,8 +105,8 @@ public final class CheckAnswers {
                 .orElse("");
     }
 
-    private static String oneLine(TrialJob job, String output) {
-        String text = job.running.cluster().timeline().redaction().apply(output);
+    private static String oneLine(SubmittedJob job, String output) {
+        String text = job.cluster().timeline().redaction().apply(output);
         String withoutTags = text.replaceAll("(?is)<head>.*?</head>|</?[a-z!][^<>]*>", " ");
         return Phrases.shortened(
                 withoutTags.replaceAll("\\s+", " ").strip().replaceFirst(" Output:$", ", without a body"), LONGEST);

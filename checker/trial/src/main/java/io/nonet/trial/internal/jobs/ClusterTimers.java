@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.jobs;
 
-import io.nonet.cluster.internal.RunningCluster;
-import io.nonet.cluster.internal.AgentSystem;
+import io.nonet.cluster.internal.running.AgentSystems;
+import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.AgentTimers;
 import java.time.Duration;
@@ -14,13 +14,13 @@ import java.util.Optional;
  * @param consul of Consul's servers, if it has any
  */
 public record ClusterTimers(AgentTimers servers, AgentTimers clients, Optional<AgentTimers> consul) {
-    static ClusterTimers of(Cluster cluster) {
-        AgentSystem nomad = RunningCluster.of(cluster).systems().nomad();
+    static ClusterTimers of(Cluster cluster, AgentSystems systems) {
+        AgentSystem nomad = systems.nomad();
         return new ClusterTimers(
                 nomad.timers(),
                 nomad.timers(cluster.topology().nomadClients()),
                 cluster.topology().hasConsul()
-                        ? Optional.of(RunningCluster.of(cluster).systems().consul().timers())
+                        ? Optional.of(systems.consul().timers())
                         : Optional.empty());
     }
 

@@ -106,7 +106,7 @@ public final class StartBlockerWatch {
         own.ownKills += wasKilled && !mayWait ? 1 : 0;
         if (timeline.since(own.asked).compareTo(BETWEEN_QUESTIONS) >= 0) {
             own.asked = timeline.nanos();
-            List<CheckAnswer> answers = CheckAnswers.of(job, allocation);
+            List<CheckAnswer> answers = CheckAnswers.of(job.running, allocation);
             Optional<Integer> error =
                     answers.stream().flatMap(one -> one.error().stream()).findFirst();
             if (mayWait || !error.equals(own.error)) {

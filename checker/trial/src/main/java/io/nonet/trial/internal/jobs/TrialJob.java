@@ -1,7 +1,8 @@
 package io.nonet.trial.internal.jobs;
 
+import io.nonet.jobs.internal.running.SubmittedJob;
+import io.nonet.cluster.internal.running.AgentSystems;
 import io.nonet.jobs.internal.running.ClusterJob;
-import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobSpec;
@@ -60,7 +61,7 @@ public final class TrialJob {
     /** The name of its file. */
     public final String file;
 
-    public final RunningJob running;
+    public final SubmittedJob running;
     public final JobModel model;
     public final List<Group> groups;
     public final Substitutes substitutes;
@@ -75,7 +76,7 @@ public final class TrialJob {
     /** Whether Nonet has promoted the canaries of its start. */
     public volatile boolean wasPromoted;
 
-    TrialJob(Cluster cluster, ClusterTimers timers, JobFile file, PlannedJob planned) {
+    TrialJob(Cluster cluster, AgentSystems systems, ClusterTimers timers, JobFile file, PlannedJob planned) {
         this.file = file.name();
         this.substitutes = planned.substitutes();
         this.dispatch = file.needs().dispatch();
@@ -91,7 +92,7 @@ public final class TrialJob {
                         planned.counts().getOrDefault(group.name(), 0),
                         Placement.scheduler(cluster.topology())))
                 .filter(group -> group.count() > 0)
-                .map(group -> group.on(times(cluster, timers, group)))
+                .map(group -> group.on(times(cluster, systems, timers, group)))
                 .map(group -> cluster.topology().namesVersion(Agent.NOMAD)
                         ? group
                         : group.onAssumedVersion(LostBehaviour.of(file.hcl(), model, group.block())))
@@ -103,7 +104,7 @@ public final class TrialJob {
         this.file = job.file;
         this.substitutes = job.substitutes;
         this.dispatch = job.dispatch;
-        this.running = launch;
+        this.running = SubmittedJob.of(launch);
         this.submitted = job.submitted;
         this.model = job.model;
         this.uptime = job.uptime;
@@ -111,11 +112,11 @@ public final class TrialJob {
         this.groups = job.groups.stream().map(group -> group.in(launch.id())).toList();
     }
 
-    private static ClientTimes times(Cluster cluster, ClusterTimers timers, Group group) {
+    private static ClientTimes times(Cluster cluster, AgentSystems systems, ClusterTimers timers, Group group) {
         List<NodeSpec> own = ClientProperties.allowing(cluster.topology(), group.block());
         AgentTimers clients = own.isEmpty() || own.equals(cluster.topology().nomadClients())
                 ? timers.clients()
-                : RunningCluster.of(cluster).systems().nomad().timers(own);
+                : systems.nomad().timers(own);
         return new ClientTimes(clients.maxKillTimeout(), timers.servers().heartbeatInterval());
     }
 
@@ -282,7 +283,7 @@ public final class TrialJob {
     public String checkAnswers() {
         return running.running().stream()
                 .sorted(Comparator.comparingLong(Allocation::createIndex).reversed())
-                .map(allocation -> CheckAnswers.lines(CheckAnswers.of(this, allocation)))
+                .map(allocation -> CheckAnswers.lines(CheckAnswers.of(running, allocation)))
                 .filter(lines -> !lines.isEmpty())
                 .findFirst()
                 .orElse("");

@@ -1,8 +1,9 @@
 package io.nonet.trial.internal.jobs;
 
+import io.nonet.cluster.internal.running.AgentSystems;
 import io.nonet.junit.internal.FailureWords;
 import io.nonet.jobs.internal.prepare.JobPreparation;
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.client.nomad.Allocation;
@@ -67,12 +68,13 @@ public final class TrialJobs {
     private volatile Duration workTime = Duration.ZERO;
 
     private final Cluster cluster;
+private final AgentSystems systems;
     private final Story story;
     private final Waits waits;
 
-    private TrialJobs(Cluster cluster, ClusterTimers timers, List<TrialJob> all) {
+    private TrialJobs(Cluster cluster, AgentSystems systems, ClusterTimers timers, List<TrialJob> all) {
         this.timers = timers;
-        this.cluster = cluster;
+        this.cluster = cluster; this.systems = systems;
         this.story = new Story(cluster.timeline());
         this.waits = new Waits(cluster.timeline());
         this.current = new CopyOnWriteArrayList<>(all);
@@ -84,21 +86,21 @@ public final class TrialJobs {
      *
      * @throws JobFileException if the clients cannot run a job, or two have the same id
      */
-    public static TrialJobs plan(Cluster cluster, List<AdaptedJob> jobs) {
+    public static TrialJobs plan(RunningCluster cluster, List<AdaptedJob> jobs) {
         Story story = new Story(cluster.timeline());
-        ClusterTimers timers = ClusterTimers.of(cluster);
+        ClusterTimers timers = ClusterTimers.of(cluster, cluster.systems());
         Map<String, TrialJob> byId = new LinkedHashMap<>();
         for (AdaptedJob job : JobFiles.configuringClientsOnce(jobs)) {
             JobFile file = job.file();
             PlannedJob planned =
                     story.step("plan job file " + file.name(), () -> new JobPreparation(cluster).prepareWork(job, jobs));
-            TrialJob other = byId.put(planned.spec().id(), new TrialJob(cluster, timers, file, planned));
+            TrialJob other = byId.put(planned.spec().id(), new TrialJob(cluster, cluster.systems(), timers, file, planned));
             if (other != null) {
                 throw new JobFileException(
                         file.name() + ": job " + other.id() + " is also in " + other.file + "; give only one of them");
             }
         }
-        return new TrialJobs(cluster, timers, List.copyOf(byId.values()));
+        return new TrialJobs(cluster, cluster.systems(), timers, List.copyOf(byId.values()));
     }
 
     /**
@@ -107,17 +109,17 @@ public final class TrialJobs {
      * @param refused gets each job that the clients cannot run, which is then left out
      */
     public static TrialJobs planKeeping(
-            Cluster cluster, List<AdaptedJob> jobs, KeptData data, BiConsumer<AdaptedJob, JobFileException> refused) {
-        ClusterTimers timers = ClusterTimers.of(cluster);
+            RunningCluster cluster, List<AdaptedJob> jobs, KeptData data, BiConsumer<AdaptedJob, JobFileException> refused) {
+        ClusterTimers timers = ClusterTimers.of(cluster, cluster.systems());
         List<TrialJob> planned = new ArrayList<>();
         for (AdaptedJob job : JobFiles.configuringClientsOnce(jobs)) {
             try {
-                planned.add(new TrialJob(cluster, timers, job.file(), new JobPreparation(cluster).prepare(job, jobs, data)));
+                planned.add(new TrialJob(cluster, cluster.systems(), timers, job.file(), new JobPreparation(cluster).prepare(job, jobs, data)));
             } catch (JobFileException e) {
                 refused.accept(job, e);
             }
         }
-        return new TrialJobs(cluster, timers, planned);
+        return new TrialJobs(cluster, cluster.systems(), timers, planned);
     }
 
     public List<Group> groups() {
@@ -161,7 +163,7 @@ public final class TrialJobs {
 
     /** These jobs, which {@link #switchVersions} turns into the next ones, of the same ids in the same order. */
     public TrialJobs followedBy(TrialJobs next) {
-        TrialJobs both = new TrialJobs(cluster, timers, all);
+        TrialJobs both = new TrialJobs(cluster, systems, timers, all);
         both.others = List.copyOf(next.all);
         return both;
     }
@@ -269,7 +271,7 @@ public final class TrialJobs {
 
     /** Some of these jobs. */
     public TrialJobs only(List<TrialJob> some) {
-        return new TrialJobs(cluster, timers, some);
+        return new TrialJobs(cluster, systems, timers, some);
     }
 
     /** Watches a start more closely than its waits do. An exception of its own ends the start. */
@@ -322,7 +324,7 @@ public final class TrialJobs {
         }
         return watches.isEmpty()
                 ? Optional.empty()
-                : new TrialJobs(cluster, timers, List.copyOf(watches.keySet()))
+                : new TrialJobs(cluster, systems, timers, List.copyOf(watches.keySet()))
                         .awaitDeployed(watches, probes, observer);
     }
 
@@ -538,13 +540,13 @@ public final class TrialJobs {
 
     /** Removes the jobs from Nomad, which would count their failed allocations for new jobs of the same names. */
     public void remove() {
-        remove(cluster, all.stream().map(job -> job.running).toList());
+        remove(cluster, systems, all.stream().<RunningJob>map(job -> job.running).toList());
     }
 
     /** Removes any jobs that were submitted. */
-    public static void remove(Cluster cluster, List<RunningJob> jobs) {
+    public static void remove(Cluster cluster, AgentSystems systems, List<RunningJob> jobs) {
         jobs.forEach(job -> job.nomad().jobs().stop(job.id(), true));
-        Duration toStop = RunningCluster.of(cluster).systems().nomad()
+        Duration toStop = systems.nomad()
                 .timers(cluster.topology().nomadClients())
                 .maxKillTimeout();
         new Waits(cluster.timeline())

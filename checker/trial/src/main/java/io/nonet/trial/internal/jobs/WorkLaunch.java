@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.jobs;
 
+import io.nonet.cluster.internal.running.AgentSystems;
 import io.nonet.jobs.internal.running.ClusterJob;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobStub;
@@ -20,11 +21,12 @@ public final class WorkLaunch {
     private static final Duration SOON_DUE = Duration.ofSeconds(70);
 
     private final Cluster cluster;
+private final AgentSystems systems;
     private final Story story;
     private final Waits waits;
 
-    private WorkLaunch(Cluster cluster) {
-        this.cluster = cluster;
+    private WorkLaunch(Cluster cluster, AgentSystems systems) {
+        this.cluster = cluster; this.systems = systems;
         this.story = new Story(cluster.timeline());
         this.waits = new Waits(cluster.timeline());
     }
@@ -34,8 +36,8 @@ public final class WorkLaunch {
      *
      * @throws InconclusiveException if they do not, or are over too soon
      */
-    public static void of(Cluster cluster, TrialJobs jobs) {
-        WorkLaunch launch = new WorkLaunch(cluster);
+    public static void of(Cluster cluster, AgentSystems systems, TrialJobs jobs) {
+        WorkLaunch launch = new WorkLaunch(cluster, systems);
         jobs.replaceAll(job -> new TrialJob(job, launch.launch(job)));
         jobs.all.forEach(launch::awaitBegin);
     }
@@ -44,7 +46,7 @@ public final class WorkLaunch {
         RunningJob submitted = job.submitted;
         if (!job.model.isParent() || !job.running.equals(submitted)) {
             // Nomad would not repeat work that it knows to be done.
-            TrialJobs.remove(cluster, List.of(job.running));
+            TrialJobs.remove(cluster, systems, List.of(job.running));
         }
         if (!job.model.isParent()) {
             return story.step("run job " + job.id(), () -> RunningJob.run(cluster, submitted.spec()));

@@ -3,7 +3,7 @@ package io.nonet.trial.internal.observe;
 import io.nonet.junit.internal.FailureWords;
 import static java.util.Objects.requireNonNullElse;
 
-import io.nonet.chaos.internal.workload.RepeatedWork;
+import io.nonet.cluster.internal.RepeatedWork;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
 import io.nonet.junit.Story;

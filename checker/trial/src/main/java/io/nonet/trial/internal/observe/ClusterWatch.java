@@ -1,8 +1,9 @@
 package io.nonet.trial.internal.observe;
 
+import io.nonet.cluster.internal.running.AgentSystems;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.junit.internal.FailureWords;
-import io.nonet.cluster.internal.RunningCluster;
-import io.nonet.chaos.internal.workload.RepeatedWork;
+import io.nonet.cluster.internal.RepeatedWork;
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.cluster.Cluster;
@@ -40,6 +41,8 @@ public final class ClusterWatch implements AutoCloseable {
     private static final Queue<ClusterWatch> OPEN = new ConcurrentLinkedQueue<>();
 
     private final Cluster cluster;
+private final Machines machines;
+private final AgentSystems systems;
     private final ClusterTimers timers;
     private final HostLoad ofNonet = HostLoad.ofNonet();
     private final Predicate<String> isDisturbed;
@@ -59,13 +62,13 @@ public final class ClusterWatch implements AutoCloseable {
      * @param relayFailures how often the relay has not answered so far
      */
     public ClusterWatch(
-            Cluster cluster,
+            Cluster cluster, Machines machines, AgentSystems systems,
             ClusterTimers timers,
             Predicate<String> isDisturbed,
             Supplier<Optional<Relay.Work>> control,
             LongSupplier relayFailures) {
         HostLoad ofCluster = HostLoad.ofCluster();
-        this.cluster = cluster;
+        this.cluster = cluster; this.machines = machines; this.systems = systems;
         this.timers = timers;
         this.isDisturbed = isDisturbed;
         this.readyClients = cluster.nomad().nodes().list().stream()
@@ -74,7 +77,7 @@ public final class ClusterWatch implements AutoCloseable {
                 .collect(Collectors.toSet());
         this.relayFailures = relayFailures;
         this.knownFailures = relayFailures.getAsLong();
-        this.knownStalls = RunningCluster.of(cluster).machines().totalTimeStalled();
+        this.knownStalls = machines.totalTimeStalled();
         this.begin = now();
         this.lastTick = begin;
         this.polling = RepeatedWork.start(
@@ -102,11 +105,11 @@ public final class ClusterWatch implements AutoCloseable {
         if (sinceLast.minus(PAUSE).compareTo(LONGEST_STALL) > 0) {
             saw("this host did not run Nonet for " + Phrases.seconds(sinceLast.minus(PAUSE)), sinceLast, false);
         }
-        Duration stalls = RunningCluster.of(cluster).machines().totalTimeStalled();
+        Duration stalls = machines.totalTimeStalled();
         if (stalls.compareTo(knownStalls) > 0) {
             saw(
                     "this host's connection to the cluster was interrupted",
-                    sinceLast.plus(TO_NOTICE_A_STALL).plus(RunningCluster.of(cluster).machines().longestRoundTrip()),
+                    sinceLast.plus(TO_NOTICE_A_STALL).plus(machines.longestRoundTrip()),
                     false);
         }
         knownStalls = stalls;
@@ -139,7 +142,7 @@ public final class ClusterWatch implements AutoCloseable {
                             timers.consulsReport(),
                             false));
         } catch (ClientException e) {
-            boolean isExpected = RunningCluster.of(cluster).systems().all().stream()
+            boolean isExpected = systems.all().stream()
                     .flatMap(system -> system.servers().stream())
                     .anyMatch(server -> isDisturbed.test(server.name()));
             if (!isExpected) {

@@ -1,8 +1,7 @@
 package io.nonet.trial.internal.observe;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.client.nomad.Allocation;
-import io.nonet.cluster.Cluster;
 import io.nonet.trial.internal.round.Disk;
 import io.nonet.trial.internal.round.Disk.File;
 import io.nonet.trial.internal.round.Disk.Place;
@@ -41,19 +40,19 @@ final class DiskReader {
      * @param since when the job was started, by the cluster's clock; older files were not written by it
      * @param trace how long to watch which files it syncs, in whole seconds. That slows its tasks down
      */
-    static Disk read(Cluster cluster, Group group, Allocation allocation, Instant since, Duration trace) {
-        return run(cluster, group, allocation, arguments("files", group, allocation, since, trace));
+    static Disk read(Machines machines, Group group, Allocation allocation, Instant since, Duration trace) {
+        return run(machines, group, allocation, arguments("files", group, allocation, since, trace));
     }
 
     /** Has the client look at them once more in the moment in which its tasks have ended. */
-    static void watchStop(Cluster cluster, Group group, Allocation allocation, Instant since) {
-        run(cluster, group, allocation, arguments("watch", group, allocation, since, Duration.ZERO));
+    static void watchStop(Machines machines, Group group, Allocation allocation, Instant since) {
+        run(machines, group, allocation, arguments("watch", group, allocation, since, Duration.ZERO));
     }
 
     /** The files of that look that were written from this moment on. */
-    static Map<String, File> writtenAtStop(Cluster cluster, Group group, Allocation allocation, Instant told) {
+    static Map<String, File> writtenAtStop(Machines machines, Group group, Allocation allocation, Instant told) {
         Map<String, File> files =
-                new TreeMap<>(run(cluster, group, allocation, List.of("watched", allocation.id(), seconds(told)))
+                new TreeMap<>(run(machines, group, allocation, List.of("watched", allocation.id(), seconds(told)))
                         .files());
         files.replaceAll((key, file) -> file.with(Disk.Sign.AT_STOP));
         return files;
@@ -75,10 +74,10 @@ final class DiskReader {
         return BigDecimal.valueOf(time.toEpochMilli(), 3).toPlainString();
     }
 
-    private static Disk run(Cluster cluster, Group group, Allocation allocation, List<String> arguments) {
+    private static Disk run(Machines machines, Group group, Allocation allocation, List<String> arguments) {
         return parse(
                 allocation,
-                AllocationsScript.run(RunningCluster.of(cluster).machines().of(allocation.nodeName()), arguments),
+                AllocationsScript.run(machines.of(allocation.nodeName()), arguments),
                 templates(group),
                 group.lastingTasks().stream().findFirst().orElse(""));
     }

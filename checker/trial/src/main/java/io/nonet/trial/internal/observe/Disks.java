@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.observe;
 
+import io.nonet.cluster.internal.Machines;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Parallel;
@@ -45,7 +46,7 @@ public final class Disks {
     /** Databases that do not sync each write do so about once a second. */
     private static final Duration TRACE = Duration.ofSeconds(3);
 
-    private final Cluster cluster;
+    private final Machines machines;
     private final TrialJobs jobs;
     private final boolean isWanted;
     private final Instant since;
@@ -65,15 +66,15 @@ public final class Disks {
      *
      * @param isWanted if not, it looks at no file
      */
-    public Disks(Cluster cluster, TrialJobs jobs, boolean isWanted) {
+    public Disks(Cluster cluster, Machines machines, TrialJobs jobs, boolean isWanted) {
         this.isWanted = isWanted;
-        this.cluster = cluster;
+        this.machines = machines;
         this.jobs = jobs;
         this.since = jobs.running().stream()
                 .flatMap(allocation -> Stream.ofNullable(allocation.createTime()))
                 .min(Comparator.naturalOrder())
                 .orElse(Instant.EPOCH);
-        this.stops = new Stops(cluster, jobs, since);
+        this.stops = new Stops(cluster, machines, jobs, since);
         read();
     }
 
@@ -111,7 +112,7 @@ public final class Disks {
 
     private void trace(Group group, Allocation allocation) {
         Map<String, Disk.File> files = new HashMap<>(
-                DiskReader.read(cluster, group, allocation, since, TRACE).files());
+                DiskReader.read(machines, group, allocation, since, TRACE).files());
         files.values().removeIf(file -> !file.has(Disk.Sign.SYNCED));
         synced.put(group.id(), Set.copyOf(files.keySet()));
     }
@@ -164,7 +165,7 @@ public final class Disks {
     }
 
     private Disk read(Group group, Allocation allocation) {
-        Disk seen = DiskReader.read(cluster, group, allocation, since, Duration.ZERO);
+        Disk seen = DiskReader.read(machines, group, allocation, since, Duration.ZERO);
         Map<String, Disk.File> files = new HashMap<>(seen.files());
         synced.getOrDefault(group.id(), Set.of())
                 .forEach(key -> files.computeIfPresent(key, (any, file) -> file.with(Disk.Sign.SYNCED)));

@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.observe;
 
-import io.nonet.cluster.internal.RunningCluster;
-import io.nonet.chaos.internal.workload.RepeatedWork;
+import io.nonet.cluster.internal.Machines;
+import io.nonet.cluster.internal.RepeatedWork;
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
@@ -49,6 +49,7 @@ public final class JobWatch implements AutoCloseable {
     private static final Duration TO_SEE_AN_EVENT = Duration.ofSeconds(1);
 
     private final Cluster cluster;
+private final Machines machines;
     private final TrialJobs jobs;
     private final Spans<Group> tooMany = new Spans<>();
     /** The most copies of each group that ran at once, as the names of their clients. */
@@ -68,8 +69,8 @@ public final class JobWatch implements AutoCloseable {
     private Set<List<?>> lastStates = Set.of();
     private volatile long lastChange;
 
-    public JobWatch(Cluster cluster, TrialJobs jobs) {
-        this.cluster = cluster;
+    public JobWatch(Cluster cluster, Machines machines, TrialJobs jobs) {
+        this.cluster = cluster; this.machines = machines;
         this.jobs = jobs;
         this.endedBefore = jobs.all.stream()
                 .filter(job -> !job.isBatch())
@@ -142,7 +143,7 @@ public final class JobWatch implements AutoCloseable {
                 .filter(one -> !gone.contains(one.id()))
                 .filter(one -> !one.clientStatus().equals("pending"))
                 .filter(one -> TrialJob.isPlaced(one)
-                        || RunningCluster.of(cluster).machines().of(one.nodeName()).isUp())
+                        || machines.of(one.nodeName()).isUp())
                 .toList();
         Set<String> alive = new HashSet<>();
         if (!groups(group -> possible.stream().filter(group::has).count() > group.count())
@@ -170,7 +171,7 @@ public final class JobWatch implements AutoCloseable {
 
     private Set<String> aliveIfUp(NodeSpec client) {
         try {
-            return AllocationsScript.allocationsAlive(RunningCluster.of(cluster).machines().of(client));
+            return AllocationsScript.allocationsAlive(machines.of(client));
         } catch (MachineException e) {
             // Nothing runs on a machine that is off.
             return Set.of();

@@ -2,7 +2,7 @@ package io.nonet.trial.internal.observe;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nonet.chaos.internal.workload.RepeatedWork;
+import io.nonet.cluster.internal.RepeatedWork;
 import io.nonet.client.ClientException;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.jobs.TrialJobs;

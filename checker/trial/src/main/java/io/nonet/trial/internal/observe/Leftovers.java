@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.observe;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
 import io.nonet.jobs.internal.model.ServiceBlock;
@@ -21,17 +21,17 @@ public final class Leftovers {
     private Leftovers() {}
 
     /** What is still left of each job after the time limit. */
-    public static Map<TrialJob, List<String>> await(Cluster cluster, TrialJobs jobs, JobWatch watch) {
+    public static Map<TrialJob, List<String>> await(Cluster cluster, Machines machines, TrialJobs jobs, JobWatch watch) {
         Map<TrialJob, List<String>> left = new HashMap<>();
         new Waits(cluster.timeline())
                 .until("stopped allocations are cleaned up", Waits.RECOVERY.plus(jobs.killTimeout()), () -> {
-                    jobs.all.forEach(job -> left.put(job, find(cluster, job, watch)));
+                    jobs.all.forEach(job -> left.put(job, find(cluster, machines, job, watch)));
                     return left.values().stream().flatMap(List::stream).findFirst();
                 });
         return left;
     }
 
-    private static List<String> find(Cluster cluster, TrialJob job, JobWatch watch) {
+    private static List<String> find(Cluster cluster, Machines machines, TrialJob job, JobWatch watch) {
         Set<String> placed = job.running.allocations().stream()
                 .filter(TrialJob::isPlaced)
                 .map(Allocation::id)
@@ -53,7 +53,7 @@ public final class Leftovers {
         Stream<String> processes = ended.values().stream()
                 .map(Allocation::nodeName)
                 .distinct()
-                .flatMap(client -> AllocationsScript.allocationsAlive(RunningCluster.of(cluster).machines().of(client)).stream())
+                .flatMap(client -> AllocationsScript.allocationsAlive(machines.of(client)).stream())
                 .flatMap(id -> Stream.ofNullable(ended.get(id)))
                 .map(allocation ->
                         "a process of " + Phrases.name(allocation) + " still runs, but its allocation has ended");

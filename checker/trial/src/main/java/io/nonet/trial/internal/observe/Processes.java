@@ -1,8 +1,7 @@
 package io.nonet.trial.internal.observe;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.client.nomad.Allocation;
-import io.nonet.cluster.Cluster;
 import io.nonet.trial.internal.start.TaskProcesses;
 import java.util.HashMap;
 import java.util.List;
@@ -14,15 +13,15 @@ public final class Processes {
     private Processes() {}
 
     /** Whether any is alive. */
-    public static boolean run(Cluster cluster, Allocation allocation) {
-        return AllocationsScript.allocationsAlive(RunningCluster.of(cluster).machines().of(allocation.nodeName()))
+    public static boolean run(Machines machines, Allocation allocation) {
+        return AllocationsScript.allocationsAlive(machines.of(allocation.nodeName()))
                 .contains(allocation.id());
     }
 
     /** Returns the processes of each task that has any. Processes whose task is not known are under the empty name. */
-    public static Map<String, TaskProcesses> byTask(Cluster cluster, Allocation allocation) {
+    public static Map<String, TaskProcesses> byTask(Machines machines, Allocation allocation) {
         Map<String, TaskProcesses> tasks = new HashMap<>();
-        AllocationsScript.run(RunningCluster.of(cluster).machines().of(allocation.nodeName()), List.of("sockets", allocation.id()))
+        AllocationsScript.run(machines.of(allocation.nodeName()), List.of("sockets", allocation.id()))
                 .forEach(line -> {
                     String[] fields = line.split("\t", -1);
                     List<TaskProcesses.Socket> sockets = Stream.of(fields)
@@ -37,18 +36,18 @@ public final class Processes {
     }
 
     /** Sends SIGSTOP to all of some tasks. Returns how many it has seen stopped. */
-    public static long freeze(Cluster cluster, Allocation allocation, List<String> tasks) {
-        return signal(cluster, allocation, "freeze", tasks);
+    public static long freeze(Machines machines, Allocation allocation, List<String> tasks) {
+        return signal(machines, allocation, "freeze", tasks);
     }
 
     /** Lets them go on, if they are still there. */
-    public static void thaw(Cluster cluster, Allocation allocation, List<String> tasks) {
-        var _ = signal(cluster, allocation, "thaw", tasks);
+    public static void thaw(Machines machines, Allocation allocation, List<String> tasks) {
+        var _ = signal(machines, allocation, "thaw", tasks);
     }
 
-    private static long signal(Cluster cluster, Allocation allocation, String mode, List<String> tasks) {
+    private static long signal(Machines machines, Allocation allocation, String mode, List<String> tasks) {
         return AllocationsScript.run(
-                        RunningCluster.of(cluster).machines().of(allocation.nodeName()),
+                        machines.of(allocation.nodeName()),
                         Stream.concat(Stream.of(mode, allocation.id()), tasks.stream())
                                 .toList())
                 .count();

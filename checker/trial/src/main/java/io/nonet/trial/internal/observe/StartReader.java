@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.observe;
 
+import io.nonet.cluster.internal.Machines;
 import io.nonet.client.nomad.Allocation;
-import io.nonet.cluster.Cluster;
 import io.nonet.cluster.MachineException;
 import io.nonet.jobs.internal.image.TaskImages;
 import io.nonet.jobs.internal.model.EventType;
@@ -46,8 +46,8 @@ public final class StartReader {
                         .flatMap(task -> TaskImages.config(task).stream())
                         .flatMap(image -> image.ports().stream())
                         .collect(Collectors.toSet()),
-                processes(job.running.cluster(), newest),
-                CheckAnswers.of(job, newest));
+                processes(job.running.cluster().machines(), newest),
+                CheckAnswers.of(job.running, newest));
     }
 
     private static Set<String> namedPorts(GroupBlock group) {
@@ -61,9 +61,9 @@ public final class StartReader {
         return named;
     }
 
-    private static Map<String, TaskProcesses> processes(Cluster cluster, Allocation allocation) {
+    private static Map<String, TaskProcesses> processes(Machines machines, Allocation allocation) {
         try {
-            return Processes.byTask(cluster, allocation);
+            return Processes.byTask(machines, allocation);
         } catch (MachineException e) {
             return Map.of();
         }

@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.observe;
 
+import io.nonet.cluster.internal.Machines;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
 import io.nonet.jobs.internal.model.EventType;
@@ -25,6 +26,7 @@ import java.util.stream.Stream;
 /** Finds the files that a task writes only when it is told to stop. They show that it has kept something in its memory. */
 final class Stops {
     private final Cluster cluster;
+private final Machines machines;
     private final TrialJobs jobs;
     private final Instant since;
     /** The ids of the allocations that are watched. */
@@ -33,8 +35,8 @@ final class Stops {
     private final Map<List<String>, Set<String>> written = new HashMap<>();
 
     /** @param since when the jobs were started, by the cluster's clock */
-    Stops(Cluster cluster, TrialJobs jobs, Instant since) {
-        this.cluster = cluster;
+    Stops(Cluster cluster, Machines machines, TrialJobs jobs, Instant since) {
+        this.cluster = cluster; this.machines = machines;
         this.jobs = jobs;
         this.since = since;
     }
@@ -49,7 +51,7 @@ final class Stops {
 
     /** Safe for use by several threads. */
     void watch(Group group, Allocation instance) {
-        DiskReader.watchStop(cluster, group, instance, since);
+        DiskReader.watchStop(machines, group, instance, since);
         watched.add(instance.id());
     }
 
@@ -66,7 +68,7 @@ final class Stops {
             return Map.of();
         }
         watched.remove(instance.id());
-        Map<String, File> files = DiskReader.writtenAtStop(cluster, group, instance, told.get());
+        Map<String, File> files = DiskReader.writtenAtStop(machines, group, instance, told.get());
         files.entrySet()
                 .removeIf(entry -> !DataFiles.mayBeState(entry.getValue())
                         || isRoutine(entry.getKey(), entry.getValue(), first, last));

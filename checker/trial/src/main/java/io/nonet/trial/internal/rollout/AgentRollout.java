@@ -1,16 +1,16 @@
 package io.nonet.trial.internal.rollout;
 
-import io.nonet.cluster.internal.ConsulControl;
-import io.nonet.cluster.internal.RunningCluster;
-import io.nonet.cluster.internal.AgentRestart;
+import io.nonet.cluster.internal.running.Readiness;
+import io.nonet.cluster.internal.running.ConsulControl;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.cluster.internal.running.AgentRestart;
 import io.nonet.cluster.Service;
-import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.AgentSystem;
+import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.client.ClientException;
 import io.nonet.cluster.internal.Capability;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Parallel;
-import io.nonet.cluster.internal.Procedure;
+import io.nonet.cluster.internal.running.Procedure;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Subnet;
@@ -36,18 +36,18 @@ import java.util.function.Predicate;
 public final class AgentRollout {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
-    private final Cluster cluster;
+    private final RunningCluster cluster;
     private final Procedure procedure;
     private final Addresses addresses;
 
-    public AgentRollout(Cluster cluster) {
+    public AgentRollout(RunningCluster cluster) {
         this.cluster = cluster;
-        this.procedure = RunningCluster.of(cluster).procedure();
+        this.procedure = cluster.procedure();
         Map<String, String> byNode = new HashMap<>();
-        RunningCluster.of(cluster).machines().all().forEach(machine -> byNode.put(machine.node().name(), machine.address()));
+        cluster.machines().all().forEach(machine -> byNode.put(machine.node().name(), machine.address()));
         // No file of an agent has the subnet, so any around the addresses will do.
         this.addresses = new Addresses(
-                Subnet.parse(RunningCluster.of(cluster).machines().all().get(0).address().replaceFirst("\\d+\\.\\d+$", "0.0/16")), byNode);
+                Subnet.parse(cluster.machines().all().get(0).address().replaceFirst("\\d+\\.\\d+$", "0.0/16")), byNode);
     }
 
     /**
@@ -59,16 +59,16 @@ public final class AgentRollout {
     public void begin(VerbatimFiles today) {
         Map<NodeSpec, Map<String, NodeFiles.Text>> launched = Parallel.byItem(
                 cluster.topology().nodes(), node -> render(VerbatimFiles.asLaunched(cluster.topology()), node));
-        RunningCluster.of(cluster).clients().follow(today);
+        cluster.clients().follow(today);
         if (cluster.topology().agents().stream().noneMatch(today::areUsers)) {
             return;
         }
         procedure.step("start the agents again with today's files as they are written", () -> {
             // An agent remembers for 30 s that its token was refused.
             if (cluster.topology().hasConsul() && today.hasAcls(Agent.CONSUL)) {
-                new ConsulControl(cluster).createMissingTokens();
+                new ConsulControl(cluster, cluster.machines(), cluster.credentials()).createMissingTokens();
             }
-            Parallel.forEach(RunningCluster.of(cluster).machines().all(), machine -> {
+            Parallel.forEach(cluster.machines().all(), machine -> {
                 stopAndForget(machine, today);
                 replace(
                         machine,
@@ -80,8 +80,8 @@ public final class AgentRollout {
                         "cannot restart the tasks' proxy",
                         List.of("sh", "-c", "[ ! -d /etc/service/plain-api ] || sv term /etc/service/plain-api"));
             });
-            RunningCluster.of(cluster).systems().all().forEach(this::start);
-            RunningCluster.of(cluster).readiness().check().recover(Procedure.LIMIT);
+            cluster.systems().all().forEach(this::start);
+            cluster.readiness().check().recover(Procedure.LIMIT);
         });
     }
 
@@ -89,7 +89,7 @@ public final class AgentRollout {
         for (Agent agent : cluster.topology().agents()) {
             if (machine.node().runs(agent)) {
                 machine.services().killAndKeepDown(Service.of(agent));
-                RunningCluster.of(cluster).reports().forget(machine.node(), agent);
+                cluster.reports().forget(machine.node(), agent);
                 String folder = "/var/lib/" + agent.label();
                 // Consul keeps with each service the token that has registered it.
                 String forget = today.movesServerPorts(agent)
@@ -110,16 +110,16 @@ public final class AgentRollout {
     /** Servers first, since a client that finds none waits long before it tries again. */
     private void start(AgentSystem system) {
         Parallel.forEach(
-                system.servers(), node -> RunningCluster.of(cluster).machines().of(node).services().start(system.service()));
+                system.servers(), node -> cluster.machines().of(node).services().start(system.service()));
         procedure.requireNone(
                 system.agent().title() + "'s servers answer",
                 () -> system.servers().stream()
                         .filter(server -> !system.answers(server))
                         .findFirst()
                         .map(server -> server.name() + " does not. "
-                                + RunningCluster.of(cluster).machines().of(server).endOfLog(system.service())));
+                                + cluster.machines().of(server).endOfLog(system.service())));
         Runnable clients = () -> Parallel.forEach(
-                system.agents(), node -> RunningCluster.of(cluster).machines().of(node).services().start(system.service()));
+                system.agents(), node -> cluster.machines().of(node).services().start(system.service()));
         if (system.agent() == Agent.CONSUL) {
             clients.run();
         }
@@ -135,13 +135,13 @@ public final class AgentRollout {
 
     /** From now on the cluster should have the ACLs and tokens of these files. */
     public void aimAt(VerbatimFiles files) {
-        RunningCluster.of(cluster).clients().follow(files);
+        cluster.clients().follow(files);
     }
 
     /** Makes the operator's token and the agents' stand-ins exist, as far as the servers have ACLs by now. Safe to repeat. */
     public void createTokens(AgentSystem system) {
         try {
-            if (RunningCluster.of(cluster).credentials().areUsersFiles(system.agent())) {
+            if (cluster.credentials().areUsersFiles(system.agent())) {
                 system.restoreTokens();
             }
         } catch (ClientException notYet) {
@@ -156,10 +156,10 @@ public final class AgentRollout {
      * @param from the files that the agent has now
      */
     public void prepare(NodeSpec node, Agent agent, VerbatimFiles from, VerbatimFiles to) {
-        Machine machine = RunningCluster.of(cluster).machines().of(node);
+        Machine machine = cluster.machines().of(node);
         String version = to.topology().versions(to.topology().node(node.name())).of(agent);
         if (!version.equals(cluster.topology().versions(node).of(agent))) {
-            RunningCluster.of(cluster).provisioner().place().require(Capability.UPGRADES);
+            cluster.provisioner().place().require(Capability.UPGRADES);
             machine.install(agent, version);
             machine.write(
                     MachineFiles.upgrade(
@@ -169,7 +169,7 @@ public final class AgentRollout {
                             .stream()
                             .filter(file -> file.path().equals(NodeFiles.ENVIRONMENT))
                             .toList());
-            RunningCluster.of(cluster).currentTopology().recordUpgrade(node, agent, version);
+            cluster.currentTopology().recordUpgrade(node, agent, version);
         }
         replace(
                 machine,
@@ -189,7 +189,7 @@ public final class AgentRollout {
         cluster.shell(node)
                 .asCommand(
                         "sv restart /etc/service/" + agent.label(),
-                        new AgentRestart(cluster, node, agent, AgentRestart.START_LIMIT)::runWithoutCatchingUp);
+                        new AgentRestart(cluster, cluster.directory(), cluster.machines(), cluster.outages(), cluster.credentials(), cluster.reports(), cluster.systems(), cluster.procedure(), node, agent, AgentRestart.START_LIMIT)::runWithoutCatchingUp);
     }
 
     /** Writes only those that differ, since the needs of jobs may have added to the others. */
@@ -198,7 +198,7 @@ public final class AgentRollout {
             Map<String, NodeFiles.Text> old,
             Map<String, NodeFiles.Text> next,
             Predicate<String> isMeant) {
-        RunningCluster.of(cluster).operations().noteLastingChange("rehearse");
+        cluster.operations().noteLastingChange("rehearse");
         List<String> remove = new ArrayList<>(List.of("rm", "-f"));
         old.keySet().stream()
                 .filter(isMeant)
@@ -221,12 +221,12 @@ public final class AgentRollout {
         return files.render(node, addresses, new NodeFiles.Secrets() {
             @Override
             public String gossipKey(Agent whose) {
-                return RunningCluster.of(cluster).directory().readGossipKey(whose).orElseThrow();
+                return cluster.directory().readGossipKey(whose).orElseThrow();
             }
 
             @Override
             public String token(String name) {
-                return RunningCluster.of(cluster).credentials().token(name);
+                return cluster.credentials().token(name);
             }
         });
     }

@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.round;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Finding;
 import io.nonet.jobs.internal.prepare.Substitutes;
 import java.time.Duration;
 import java.util.List;

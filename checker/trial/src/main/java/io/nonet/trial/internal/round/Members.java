@@ -59,7 +59,7 @@ public final class Members {
         }
         Group group = owners.get(0);
         if (service.hasVariableInName()) {
-            return service.namesEachInstance() && group.services().stream().anyMatch(ServiceProbe::canAsk);
+            return service.namesEachInstance() && group.services().stream().anyMatch(Members::canAsk);
         }
         List<Group> others = beside(group);
         List<Group> callers = all.stream()
@@ -73,5 +73,16 @@ public final class Members {
     public boolean hasPeers(Group group) {
         return (group.count() > 1 && group.looksUp(group))
                 || beside(group).stream().anyMatch(group::looksUp);
+    }
+
+    /** Whether a service has a fixed name and a port. */
+    public static boolean canAsk(ServiceBlock service) {
+        boolean hasPort = !service.port().isEmpty()
+                || service.proxy()
+                        .map(proxy -> !proxy.forwardsTo().isEmpty())
+                        .orElseGet(() -> service.checks().stream()
+                                .anyMatch(check -> !check.type().equals("script")
+                                        && !check.port().contains("${")));
+        return hasPort && !service.hasVariableInName();
     }
 }

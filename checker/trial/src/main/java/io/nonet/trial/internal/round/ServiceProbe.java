@@ -280,7 +280,7 @@ public record ServiceProbe(
     public static List<ServiceProbe> ofChecks(List<Group> groups) {
         Map<Lookup, List<ServiceBlock>> byName = groups.stream()
                 .flatMap(group ->
-                        group.services().stream().filter(service -> canAsk(service) || isOnlyByIndex(group, service)))
+                        group.services().stream().filter(service -> Members.canAsk(service) || isOnlyByIndex(group, service)))
                 .collect(Collectors.groupingBy(
                         service -> new Lookup(service.name(), service.isInNomad()),
                         LinkedHashMap::new,
@@ -294,18 +294,7 @@ public record ServiceProbe(
                 && group.looksUp(group)
                 && !service.port().isEmpty()
                 && service.proxy().isEmpty()
-                && group.services().stream().noneMatch(ServiceProbe::canAsk);
-    }
-
-    /** Whether a service has a fixed name and a port. */
-    public static boolean canAsk(ServiceBlock service) {
-        boolean hasPort = !service.port().isEmpty()
-                || service.proxy()
-                        .map(proxy -> !proxy.forwardsTo().isEmpty())
-                        .orElseGet(() -> service.checks().stream()
-                                .anyMatch(check -> !check.type().equals("script")
-                                        && !check.port().contains("${")));
-        return hasPort && !service.hasVariableInName();
+                && group.services().stream().noneMatch(Members::canAsk);
     }
 
     /** Blocks of one name may register different ports. So only those get the call that have its port, or the same check. */

@@ -11,7 +11,7 @@ import static io.nonet.trial.internal.finding.FindingType.OUTAGE;
 import static io.nonet.trial.internal.finding.FindingType.REMOVED_SERVICE;
 import static io.nonet.trial.internal.finding.FindingType.TEMPLATE_GAVE_UP;
 
-import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Finding;
 import io.nonet.trial.internal.facts.CalmRound;
 import io.nonet.trial.internal.facts.JobFacts;
 import io.nonet.trial.internal.facts.ReleaseFacts;
@@ -38,6 +38,12 @@ import java.util.List;
  * </ul>
  */
 final class ClusterTrouble implements Rule<JobFacts> {
+private final Rule<JobFacts> failures;
+
+/** @param failures the rules that find failures */
+ClusterTrouble(Rule<JobFacts> failures) { this.failures = failures; }
+
+
     /** Half of the shortest time that requests get to succeed again. */
     private static final int FAILING_SECONDS = 15;
 
@@ -50,7 +56,7 @@ final class ClusterTrouble implements Rule<JobFacts> {
         Troubles troubles = whole.troubles().get();
         CalmRound calm = new CalmRound(whole, troubles);
         JobRecord calmJob = calm.record.jobs().get(whole.jobs().indexOf(job.record));
-        Report ofCalm = Report.of(Rules.FAILURES, new JobFacts(new RoundFacts(calm.record), calmJob));
+        Report ofCalm = Report.of(failures, new JobFacts(new RoundFacts(calm.record), calmJob));
         boolean failsByItsFile = job.releases.stream().anyMatch(ReleaseFacts::failsByItsFile);
         List<Finding> explained = report.findings(Finding.FAILURE)
                 .filter(one -> !failsByItsFile

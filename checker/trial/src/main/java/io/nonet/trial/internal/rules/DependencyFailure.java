@@ -5,8 +5,7 @@ import static io.nonet.trial.internal.finding.FindingType.NOT_SHOWN;
 import static io.nonet.trial.internal.finding.FindingType.WAITS_FOR_DEPENDENCY;
 
 import io.nonet.jobs.internal.model.ServiceBlock;
-import io.nonet.observe.Observation.JobTried;
-import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Finding;
 import io.nonet.trial.internal.facts.CallFacts;
 import io.nonet.trial.internal.facts.ObservationFacts;
 import io.nonet.trial.internal.round.Findings;
@@ -81,7 +80,7 @@ final class DependencyFailure implements Rule<ObservationFacts> {
                 finding.kind(),
                 finding.text(),
                 finding.duration(),
-                Optional.of(new JobTried.Call(name, service)),
+                Optional.of(new Finding.Call(name, service)),
                 Optional.empty(),
                 Optional.empty());
         return Findings.at(List.of(caller), caller.origin(), withCall);

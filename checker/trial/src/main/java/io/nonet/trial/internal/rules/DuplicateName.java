@@ -1,5 +1,7 @@
 package io.nonet.trial.internal.rules;
 
+import java.util.function.Predicate;
+import io.nonet.trial.internal.facts.RoundFacts;
 import static io.nonet.trial.internal.finding.FindingType.DUPLICATE_NAME;
 
 import io.nonet.client.nomad.Allocation;
@@ -12,6 +14,11 @@ import java.util.List;
  * have one name.
  */
 final class DuplicateName implements Rule<JobFacts> {
+private final Predicate<RoundFacts> hasFailedMidway;
+
+DuplicateName(Predicate<RoundFacts> hasFailedMidway) { this.hasFailedMidway = hasFailedMidway; }
+
+
     @Override
     public void check(JobFacts job, Report report) {
         List<String> names = job.groups.stream()
@@ -21,7 +28,7 @@ final class DuplicateName implements Rule<JobFacts> {
                 .toList();
         for (String name : names) {
             int times = Collections.frequency(names, name);
-            if (times > 1 && !Rules.hasFailedMidway(job.round)) {
+            if (times > 1 && !hasFailedMidway.test(job.round)) {
                 String text =
                         "Nomad gave " + times + " allocations the name " + name + ", and so the same NOMAD_ALLOC_INDEX."
                                 + " That is a bug of Nomad; it matters if instances tell each other apart by it.";

@@ -4,9 +4,9 @@ import static io.nonet.trial.internal.finding.FindingType.DATA_LEFT_BEHIND;
 import static io.nonet.trial.internal.finding.FindingType.DATA_NOT_USED;
 import static io.nonet.trial.internal.finding.FindingType.DATA_SHRUNK;
 
-import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Finding;
 import io.nonet.trial.internal.facts.DataLoss;
-import io.nonet.trial.internal.facts.DataLoss.Fate;
+import io.nonet.trial.internal.facts.FileFate;
 import io.nonet.trial.internal.facts.GroupData.Evidence;
 import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.finding.FindingType;
@@ -25,18 +25,18 @@ final class LostFiles implements Rule<GroupFacts> {
         Group group = facts.group;
         String excuse =
                 "If the program restores this data, verify that with --check. If the data is disposable, mark it with --cache.";
-        loss.where(Fate.LEFT_BEHIND)
+        loss.where(FileFate.LEFT_BEHIND)
                 .map(files -> "The data of " + group + " was left behind: its replacement started without " + files)
                 .ifPresent(text -> report.add(finding(DATA_LEFT_BEHIND, text, excuse, evidence)));
-        loss.paths(Fate.NOT_USED, Fate.NAMED_AFTER_HOST)
+        loss.paths(FileFate.NOT_USED, FileFate.NAMED_AFTER_HOST)
                 .map(files -> "The data of " + group + " is still there, but its replacement made new files beside it,"
                         + " and does not use " + files)
                 .ifPresent(text -> report.add(finding(DATA_NOT_USED, text, excuse, evidence)));
-        loss.paths(Fate.SHRUNK)
+        loss.paths(FileFate.SHRUNK)
                 .map(files -> "After its restart, " + group + " has less in " + files + " than before, or nothing")
                 .ifPresent(text -> report.add(
                         finding(DATA_SHRUNK, text, "If it only tidied up, show that with --check.", evidence)));
-        loss.where(Fate.NO_DATA)
+        loss.where(FileFate.NO_DATA)
                 .map(files -> "The replacement in " + group + " does not have " + files
                         + ". Nonet takes that for a log, a cache or a file that is written anew, and not for data.")
                 .ifPresent(text -> report.add(FindingType.OTHER_FILES, text));

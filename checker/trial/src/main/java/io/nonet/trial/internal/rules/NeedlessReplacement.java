@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.rules;
 
+import java.util.function.Predicate;
 import static io.nonet.trial.internal.finding.FindingType.REPLACED;
 
 import io.nonet.trial.internal.facts.JobFacts;
@@ -12,6 +13,11 @@ import java.util.List;
  * disturbance that affects no task.
  */
 final class NeedlessReplacement implements Rule<JobFacts> {
+private final Predicate<JobFacts> wasSeenToFail;
+
+NeedlessReplacement(Predicate<JobFacts> wasSeenToFail) { this.wasSeenToFail = wasSeenToFail; }
+
+
     @Override
     public void check(JobFacts job, Report report) {
         List<String> gone = job.record.groups().stream()
@@ -21,7 +27,7 @@ final class NeedlessReplacement implements Rule<JobFacts> {
         if (job.impact.kind() == Kind.INDIRECT
                 && !gone.isEmpty()
                 && !job.record.isBatch()
-                && !Rules.wasSeenToFail(job)) {
+                && !wasSeenToFail.test(job)) {
             String text = "Nomad replaced " + Phrases.some(gone) + ", although the fault did not affect any task";
             report.add(REPLACED, text);
         }

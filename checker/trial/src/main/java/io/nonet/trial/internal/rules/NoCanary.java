@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.rules;
 
+import io.nonet.jobs.internal.model.Strategy;
 import io.nonet.trial.internal.advice.ServiceAdvice;
 import io.nonet.trial.internal.facts.Symptom;
 import io.nonet.trial.internal.facts.Symptoms;
@@ -21,10 +22,23 @@ final class NoCanary implements Rule.OfSettings<Symptoms> {
         boolean isOnlyOne = symptoms.instances() == 1
                 || (group.count() == 1 && group.block().update().stopsEarly());
         if (symptoms.wasDownInUpdate() && isOnlyOne && mayGetOne) {
-            List<String> lines = new ArrayList<>(ParallelUpdate.oneAtATime(group));
+            List<String> lines = new ArrayList<>(oneAtATime(group));
             lines.addAll(List.of("canary = 1", "auto_promote = true"));
             String why = "Start a canary first. Then the old instance runs until the new one is healthy.";
             report.advise(group, AdviceKind.CANARY_UPDATE, why, ServiceAdvice.settings("update", lines));
         }
+    }
+
+    /** The lines of the block {@code update} that a group lacks for that. */
+    static List<String> oneAtATime(Group group) {
+        Strategy update = group.block().update();
+        List<String> lines = new ArrayList<>();
+        if (update.maxParallel().orElse(1) != 1) {
+            lines.add("max_parallel = 1");
+        }
+        if (!update.healthCheck().orElse("checks").equals("checks")) {
+            lines.add("health_check = \"checks\"");
+        }
+        return lines;
     }
 }

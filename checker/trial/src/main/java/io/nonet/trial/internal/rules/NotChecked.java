@@ -1,9 +1,9 @@
 package io.nonet.trial.internal.rules;
 
+import io.nonet.trial.internal.round.Members;
 import static io.nonet.trial.internal.finding.FindingType.NOT_CHECKED;
 
 import io.nonet.trial.internal.facts.JobFacts;
-import io.nonet.trial.internal.round.ServiceProbe;
 
 /**
  * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It allows no pass for a job of which nothing was asked,
@@ -20,7 +20,7 @@ final class NotChecked implements Rule<JobFacts> {
         }
         boolean hasService = job.groups.stream()
                 .flatMap(one -> one.group.services().stream())
-                .anyMatch(ServiceProbe::canAsk);
+                .anyMatch(Members::canAsk);
         String text = "The job is healthy again, but Nonet sent it no request and ran no check, so it may not work."
                 + " Test that with " + (hasService ? "--request '[SERVICE] METHOD /PATH' or " : "")
                 + "--check COMMAND.";

@@ -2,7 +2,7 @@ package io.nonet.trial.internal.rules;
 
 import io.nonet.jobs.internal.model.EventType;
 import io.nonet.jobs.internal.model.ResourcesBlock;
-import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.Advice;
 import io.nonet.trial.internal.advice.ServiceAdvice;
 import io.nonet.trial.internal.facts.TaskFacts;
 import io.nonet.trial.internal.finding.AdviceKind;

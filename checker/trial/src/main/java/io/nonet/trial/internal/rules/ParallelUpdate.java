@@ -1,12 +1,9 @@
 package io.nonet.trial.internal.rules;
 
-import io.nonet.jobs.internal.model.Strategy;
 import io.nonet.trial.internal.advice.ServiceAdvice;
 import io.nonet.trial.internal.facts.Symptoms;
 import io.nonet.trial.internal.finding.AdviceKind;
 import io.nonet.trial.internal.round.Group;
-import java.util.ArrayList;
-import java.util.List;
 
 /**
  * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: an update has stopped old instances
@@ -20,20 +17,7 @@ final class ParallelUpdate implements Rule.OfSettings<Symptoms> {
                 group.isSystem() ? group.hasDeployments() : symptoms.instances() > 1 && !report.has(NoCanary.class);
         if (symptoms.wasDownInUpdate() && group.block().update().stopsEarly() && helps) {
             String why = "Replace one instance at a time, and wait until it is healthy.";
-            report.advise(group, AdviceKind.SERIAL_UPDATE, why, ServiceAdvice.settings("update", oneAtATime(group)));
+            report.advise(group, AdviceKind.SERIAL_UPDATE, why, ServiceAdvice.settings("update", NoCanary.oneAtATime(group)));
         }
-    }
-
-    /** The lines of the block {@code update} that a group lacks for that. */
-    static List<String> oneAtATime(Group group) {
-        Strategy update = group.block().update();
-        List<String> lines = new ArrayList<>();
-        if (update.maxParallel().orElse(1) != 1) {
-            lines.add("max_parallel = 1");
-        }
-        if (!update.healthCheck().orElse("checks").equals("checks")) {
-            lines.add("health_check = \"checks\"");
-        }
-        return lines;
     }
 }

@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.rules;
 
+import io.nonet.trial.internal.round.Members;
 import static io.nonet.trial.internal.finding.FindingType.REMOVED_SERVICE;
 import static io.nonet.trial.internal.round.DisturbanceEffect.GOES_BACK;
 
@@ -32,7 +33,7 @@ final class RemovedService implements Rule<ObservationFacts> {
     private static List<Lookup> services(List<Group> groups) {
         return groups.stream()
                 .flatMap(group -> group.services().stream())
-                .filter(ServiceProbe::canAsk)
+                .filter(Members::canAsk)
                 .map(ServiceProbe::lookupOf)
                 .toList();
     }

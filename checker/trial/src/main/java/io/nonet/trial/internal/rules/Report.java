@@ -1,9 +1,10 @@
 package io.nonet.trial.internal.rules;
 
+import java.util.function.BiConsumer;
 import io.nonet.jobs.internal.model.Origin;
-import io.nonet.observe.Observation.JobTried.Advice;
-import io.nonet.observe.Observation.JobTried.Finding;
-import io.nonet.observe.Observation.JobTried.Subject;
+import io.nonet.observe.Advice;
+import io.nonet.observe.Finding;
+import io.nonet.observe.Subject;
 import io.nonet.observe.Verdict;
 import io.nonet.trial.internal.advice.ServiceAdvice;
 import io.nonet.trial.internal.facts.JobFacts;
@@ -26,6 +27,10 @@ import java.util.stream.Stream;
  * unless another rule supersedes or discards it, so the order of the rules does not matter.
  */
 public final class Report {
+/** Each rule is one of this class. */
+private static final Class<?> ANY_RULE = Object.class;
+
+
     private final Optional<Report> whole;
     private final Optional<Origin> origin;
     private final List<Group> groups;
@@ -36,7 +41,7 @@ public final class Report {
     private final Set<Finding> excused = new HashSet<>();
     private final Set<String> disregarded = new HashSet<>();
     private Optional<String> reason = Optional.empty();
-    private Class<?> current = Rule.class;
+    private Class<?> current = ANY_RULE;
 
     private record Entry<T>(Class<?> rule, T value) {
         boolean isOf(Set<Class<?>> rules) {
@@ -44,7 +49,7 @@ public final class Report {
         }
     }
 
-    private <T> Report(Optional<Report> whole, Rule<T> rule, T facts) {
+    private <T> Report(Optional<Report> whole, BiConsumer<T, Report> rule, T facts) {
         this.whole = whole;
         this.groups = facts instanceof JobFacts job
                 ? job.record.groups().stream().map(GroupRecord::group).toList()
@@ -53,16 +58,16 @@ public final class Report {
         run(rule, facts);
     }
 
-    static <T> Report of(Rule<T> rule, T facts) {
+    static <T> Report of(BiConsumer<T, Report> rule, T facts) {
         return new Report(Optional.empty(), rule, facts);
     }
 
-    <T> void run(Rule<T> rule, T facts) {
+    <T> void run(BiConsumer<T, Report> rule, T facts) {
         current = rule.getClass();
-        rule.check(facts, this);
+        rule.accept(facts, this);
     }
 
-    <T> void runApart(Rule<T> rule, T part) {
+    <T> void runApart(BiConsumer<T, Report> rule, T part) {
         Report own = new Report(Optional.of(this), rule, part);
         own.standing().forEach(entry -> findings.add(new Entry<>(entry.rule(), located(entry.value()))));
         own.standingAdvice().forEach(advice::add);
@@ -133,7 +138,7 @@ public final class Report {
             return;
         }
         findings().stream().filter(one -> !one.kind().equals(Finding.NOTE)).forEach(excused::add);
-        supersedesAdviceOf(Rule.class);
+        supersedesAdviceOf(ANY_RULE);
         leaveOpen(type, why);
     }
 
@@ -156,7 +161,7 @@ public final class Report {
     }
 
     public List<Advice> advice() {
-        return adviceOf(Rule.class);
+        return adviceOf(ANY_RULE);
     }
 
     List<Advice> adviceOf(Class<?> rule) {

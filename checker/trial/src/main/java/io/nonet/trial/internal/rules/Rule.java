@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.rules;
 
+import java.util.function.BiConsumer;
 import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
@@ -8,7 +9,7 @@ import java.util.function.Function;
  * One rule of the verdict on a job after a disturbance, such as a drain. It reads facts about the job, and adds findings and suggested
  * changes to a {@link Report}. It may supersede the findings of other rules. It has no state.
  */
-interface Rule<T> {
+interface Rule<T> extends BiConsumer<T, Report> {
     /** Adds nothing unless it holds. */
     void check(T facts, Report report);
 
@@ -39,4 +40,7 @@ interface Rule<T> {
             }
         };
     }
+
+@Override
+default void accept(T facts, Report report) { check(facts, report); }
 }

@@ -4,7 +4,7 @@ import static io.nonet.trial.internal.rules.Rule.all;
 import static io.nonet.trial.internal.rules.Rule.each;
 import static io.nonet.trial.internal.rules.Rule.when;
 
-import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.Advice;
 import io.nonet.observe.Verdict;
 import io.nonet.trial.internal.facts.Downtime;
 import io.nonet.trial.internal.facts.GroupFacts;
@@ -45,7 +45,7 @@ public final class Rules {
 
     /** A round of an earlier release has findings in place of observations. */
     private static final Rule<JobFacts> OBSERVATIONS =
-            all((job, report) -> job.record.findings().forEach(report::add), each(JobFacts::observations, OBSERVATION));
+            all((job, report) -> job.record.findings().forEach(report::add), each(ObservationFacts::observations, OBSERVATION));
 
     private static final Rule<ServiceFacts> SERVICE = all(
             new NoWrites(),
@@ -84,8 +84,8 @@ public final class Rules {
             when((job, report) -> job.record.isBatch(), eachGroup(BATCH_GROUP)),
             when((job, report) -> !job.record.isBatch(), eachGroup(SERVICE_GROUP)),
             new FailedCheck(),
-            new NeedlessReplacement(),
-            new DuplicateName(),
+            new NeedlessReplacement(Rules::wasSeenToFail),
+            new DuplicateName(Rules::hasFailedMidway),
             new SlowPowerOn(),
             new LeftOver());
 
@@ -167,8 +167,8 @@ public final class Rules {
             new OldFile(),
             new MadeUpValue(),
             ifFailed(new ImagePull()),
-            ifFailed(new ClusterTrouble()),
-            ifFailed(all(new SingleDowntime(), eachGroup(new NoSecondInstance()))),
+            ifFailed(new ClusterTrouble(FAILURES)),
+            ifFailed(all(new SingleDowntime(FAILURES), eachGroup(new NoSecondInstance()))),
             ifPassing(new MissingService()),
             ifPassing(all(new WorkNotChecked(), new NotChecked())),
             ifPassing(eachGroup(new UnansweredService())),
@@ -184,7 +184,7 @@ public final class Rules {
 
     /** Whether the disturbance itself has seen a job fail. */
     public static boolean hasFailedMidway(RoundFacts round) {
-        return !round.record.answersAgain() || round.jobs().stream().anyMatch(Rules::wasSeenToFail);
+        return !round.record.answersAgain() || JobFacts.jobs(round).stream().anyMatch(Rules::wasSeenToFail);
     }
 
     static boolean wasSeenToFail(JobFacts job) {

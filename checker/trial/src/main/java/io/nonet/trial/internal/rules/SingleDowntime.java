@@ -2,8 +2,8 @@ package io.nonet.trial.internal.rules;
 
 import static io.nonet.trial.internal.finding.FindingType.SINGLE_DOWNTIME;
 
-import io.nonet.observe.Observation.JobTried.Finding;
-import io.nonet.observe.Observation.JobTried.Location;
+import io.nonet.observe.Finding;
+import io.nonet.observe.Location;
 import io.nonet.trial.internal.facts.JobFacts;
 import io.nonet.trial.internal.facts.RoundFacts;
 import io.nonet.trial.internal.finding.FindingType;
@@ -19,6 +19,12 @@ import java.util.stream.Collectors;
  * downtime of a single instance.
  */
 final class SingleDowntime implements Rule<JobFacts> {
+private final Rule<JobFacts> failures;
+
+/** @param failures the rules that find failures */
+SingleDowntime(Rule<JobFacts> failures) { this.failures = failures; }
+
+
     @Override
     public void check(JobFacts job, Report report) {
         // A check_restart that does not work is a fault of its own.
@@ -32,7 +38,7 @@ final class SingleDowntime implements Rule<JobFacts> {
         }
         Set<Optional<Location>> blocks = failing(report);
         JobFacts recovering = new JobFacts(new RoundFacts(job.round.record.withRecovery()), job.record);
-        blocks.removeAll(failing(Report.of(Rules.FAILURES, recovering)));
+        blocks.removeAll(failing(Report.of(failures, recovering)));
         for (Optional<Location> block : blocks) {
             String text = "With --recovery this downtime of a single instance is accepted.";
             report.add(new Finding(

@@ -4,7 +4,7 @@ import io.nonet.jobs.internal.model.EventType;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.model.TemplateBlock;
 import io.nonet.jobs.internal.template.TemplateCall.Source;
-import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.Advice;
 import io.nonet.trial.internal.advice.TemplateAdvice;
 import io.nonet.trial.internal.advice.UnseenChanges;
 import io.nonet.trial.internal.facts.TaskEvent;

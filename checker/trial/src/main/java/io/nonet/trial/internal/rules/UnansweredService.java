@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.rules;
 
+import io.nonet.trial.internal.round.Members;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.finding.FindingType;
@@ -27,7 +28,7 @@ final class UnansweredService implements Rule<GroupFacts> {
                     .filter(probe -> probe.service().equals(service.name()))
                     .toList();
             // One without a port or a fixed name is only a label of a group that answers.
-            if (sent.isEmpty() && (ServiceProbe.canAsk(service) || facts.services.isEmpty())) {
+            if (sent.isEmpty() && (Members.canAsk(service) || facts.services.isEmpty())) {
                 report.add(
                         FindingType.UNANSWERED_SERVICE,
                         service.origin(),

@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.rules;
 
-import io.nonet.trial.internal.facts.DataLoss.Fate;
+import io.nonet.trial.internal.facts.FileFate;
 import io.nonet.trial.internal.facts.GroupData;
 import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.finding.FindingType;
@@ -30,7 +30,7 @@ final class UnprovenData implements Rule<GroupFacts> {
                         ? data.signsOfUnprovenTasks()
                         : Stream.concat(
                                 data.unnamedVolumes.stream(),
-                                data.files.paths(Fate.MAYBE_LEFT_BEHIND, Fate.MAYBE_NOT_USED).stream()))
+                                data.files.paths(FileFate.MAYBE_LEFT_BEHIND, FileFate.MAYBE_NOT_USED).stream()))
                 .toList();
         if (!paths.isEmpty()) {
             report.add(

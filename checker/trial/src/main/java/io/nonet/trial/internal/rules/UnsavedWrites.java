@@ -2,7 +2,7 @@ package io.nonet.trial.internal.rules;
 
 import static io.nonet.trial.internal.finding.FindingType.UNSAVED_WRITES;
 
-import io.nonet.trial.internal.facts.DataLoss.Fate;
+import io.nonet.trial.internal.facts.FileFate;
 import io.nonet.trial.internal.facts.GroupData;
 import io.nonet.trial.internal.facts.GroupFacts;
 
@@ -17,7 +17,7 @@ final class UnsavedWrites implements Rule<GroupFacts> {
         GroupData data = facts.data;
         boolean hasAllFiles = !facts.seen.disks().changes().isEmpty()
                 && data.files.data().isEmpty()
-                && data.files.files(Fate.SHRUNK, Fate.MAYBE_LEFT_BEHIND).isEmpty();
+                && data.files.files(FileFate.SHRUNK, FileFate.MAYBE_LEFT_BEHIND).isEmpty();
         boolean hasLostSome = data.dependsOnStorage() && data.writes().anyMatch(one -> one.lost() > 0);
         boolean callsOthers = facts.round.record.members().all().stream().anyMatch(facts.group::looksUp);
         if (hasLostSome && hasAllFiles && !callsOthers && !report.isExplained()) {

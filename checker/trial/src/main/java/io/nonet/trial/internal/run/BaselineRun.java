@@ -2,7 +2,7 @@ package io.nonet.trial.internal.run;
 
 import io.nonet.junit.internal.FailureWords;
 import io.nonet.jobs.internal.running.SubmittedJob;
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
 import io.nonet.junit.Story;
@@ -43,19 +43,19 @@ public final class BaselineRun {
     }
 
     /** Runs the control. The user's jobs are stopped first, since they could hold up a drain or take all room. */
-    public static BaselineRun run(
-            List<RunningJob> jobs, String versions, List<Disturbance> failed, long seed, Duration hold) {
-        Cluster cluster = jobs.get(0).cluster();
+    static BaselineRun run(
+            List<RunningJob> jobs, String versions, List<Disturbance> failed, long seed, Duration hold, BaselineTrial trial) {
+        RunningCluster cluster = RunningCluster.of(jobs.get(0).cluster());
         Story story = new Story(cluster.timeline());
         try {
             List<JobFile> files =
                     story.step("prepare a baseline run, since " + versions + " was never tested with Nonet", () -> {
-                        RunningCluster.of(cluster).readiness().check().recover(Polling.READY_AGAIN);
+                        cluster.readiness().check().recover(Polling.READY_AGAIN);
                         stop(cluster, jobs);
                         return KnownGoodJob.like(
                                         jobs.stream().map(job -> SubmittedJob.of(job).model()).toList(), cluster.topology())
                                 .stream()
-                                .map(job -> job.prepare(cluster, failed))
+                                .map(job -> job.prepare(cluster, cluster.machines(), failed))
                                 .toList();
                     });
             TrialRequest request = new TrialRequest.Builder(files)
@@ -65,13 +65,11 @@ public final class BaselineRun {
                     .hasControl(false)
                     .build();
             // Its results are no results of the user's jobs, so the run has them only as steps.
-            ClusterTrial part = new ClusterTrial(
-                    request, new DisturbanceQueue(failed, List.of()), TrialCluster.of(cluster), false, result -> {
+            BaselineTrial.Result part = trial.run(request, failed, cluster, result -> {
                         story.step("baseline run: " + result.disturbance() + ", " + Phrases.verdict(result), () -> {});
                         return result;
                     });
-            Optional<Ending> ending = part.run(own -> ParsedJobs.on(own, request));
-            return new BaselineRun(versions, part.results(), ending);
+            return new BaselineRun(versions, part.results(), part.ending());
         } catch (RuntimeException | AssertionError e) {
             if (Thread.currentThread().isInterrupted()) {
                 throw e;

@@ -1,8 +1,8 @@
 package io.nonet.trial.internal.run;
 
+import io.nonet.cluster.internal.running.ClusterClients;
 import io.nonet.junit.internal.FailureWords;
 import io.nonet.jobs.internal.parse.JobRefusal;
-import io.nonet.cluster.internal.RunningCluster;
 import static java.util.Objects.requireNonNullElse;
 
 import io.nonet.client.ClientException;
@@ -28,22 +28,23 @@ final class ClusterErrors {
     final List<String> missingServices = new ArrayList<>();
 
     private final Cluster cluster;
+private final ClusterClients clients;
     private final long began;
 
-    ClusterErrors(Cluster cluster) {
-        this.cluster = cluster;
+    ClusterErrors(Cluster cluster, ClusterClients clients) {
+        this.cluster = cluster; this.clients = clients;
         this.began = cluster.timeline().nanos();
     }
 
     /** The watches and clients of a trial pass over failed calls. If an answer lacked fields, what they saw proves nothing. */
     void requireCompleteAnswers() {
-        RunningCluster.of(cluster).clients().incompleteAnswerSince(began).ifPresent(ClientException::throwIfIncompleteAnswer);
+        clients.incompleteAnswerSince(began).ifPresent(ClientException::throwIfIncompleteAnswer);
     }
 
     /** The job's own failures are findings. So an exception is the fault of the cluster, of Nonet, or of the user's input. */
     Ending notTheJobsFault(Throwable e) {
         Optional<String> incomplete =
-                RunningCluster.of(cluster).clients().incompleteAnswerSince(began).map(FailureWords::reason);
+                clients.incompleteAnswerSince(began).map(FailureWords::reason);
         if (incomplete.isPresent() && !Thread.currentThread().isInterrupted()) {
             // Whatever else went wrong may follow from it.
             return new Ending(

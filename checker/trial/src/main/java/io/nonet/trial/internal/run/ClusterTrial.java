@@ -1,11 +1,12 @@
 package io.nonet.trial.internal.run;
 
+import io.nonet.scenarios.trial.Disturbance;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.jobs.internal.parse.JobParser;
 import io.nonet.jobs.internal.prepare.JobObstacles;
 import io.nonet.jobs.internal.prepare.JobAdapter;
-import io.nonet.chaos.internal.workload.RepeatedWork;
+import io.nonet.cluster.internal.RepeatedWork;
 import io.nonet.client.nomad.JobSpec;
-import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.egress.RefusedCalls;
 import io.nonet.jobs.internal.NomadChanges;
 import io.nonet.jobs.internal.values.SecretValues;
@@ -39,7 +40,7 @@ final class ClusterTrial {
     private final TrialRequest request;
     private final DisturbanceQueue queue;
     private final TrialCluster place;
-    private final Cluster cluster;
+    private final RunningCluster cluster;
     private final ResultLog log;
 
     private final ClusterErrors errors;
@@ -65,8 +66,8 @@ final class ClusterTrial {
         this.place = place;
         this.cluster = place.start();
         this.log = new ResultLog(
-                request, queue, place, cluster.topology(), () -> RefusedCalls.read(cluster), mayPutOff, recorder);
-        this.errors = new ClusterErrors(cluster);
+                request, queue, place, cluster.topology(), () -> RefusedCalls.read(cluster, cluster.machines()), mayPutOff, recorder, ClusterTrial::runBaseline);
+        this.errors = new ClusterErrors(cluster, cluster.clients());
         this.load = new JobsUnderLoad(request, queue, place, cluster, log, errors);
     }
 
@@ -91,7 +92,7 @@ final class ClusterTrial {
      * @return why it ended early; empty if it did not
      * @throws JobFileException if a file or a choice of the user is wrong
      */
-    Optional<Ending> run(Function<Cluster, ParsedJobs> parser) {
+    Optional<Ending> run(Function<RunningCluster, ParsedJobs> parser) {
         try {
             cluster.timeline().keepSecret(request.secrets().get());
             // A service may repeat a body in its answer, which the run records.
@@ -157,7 +158,7 @@ final class ClusterTrial {
                         ? load.run(jobs, probes, this::play)
                         : Optional.empty();
                 ending.filter(end -> end.verdict() == Verdict.FAILED)
-                        .ifPresent(end -> new AppArmorProfiles(cluster).requireNoneToBlame(jobs, end.reason()));
+                        .ifPresent(end -> new AppArmorProfiles(cluster, cluster.machines()).requireNoneToBlame(jobs, end.reason()));
             } catch (RuntimeException | AssertionError e) {
                 ending = Optional.of(errors.notTheJobsFault(e));
             } finally {
@@ -186,7 +187,7 @@ final class ClusterTrial {
         if (request.change().isPresent()) {
             // A rehearsal runs batch jobs itself, and needs one that gets requests.
             return running.get(0).model().isBatch()
-                    ? List.of(JobAdapter.of(KnownGoodJob.anyFor(cluster.topology()), file -> JobParser.of(file).parse(cluster)))
+                    ? List.of(JobAdapter.of(KnownGoodJob.anyFor(cluster.topology()), file -> JobParser.of(file).parse(cluster, cluster.directory(), cluster.machines(), cluster.systems())))
                     : running;
         }
         List<AdaptedJob> batch =
@@ -203,4 +204,10 @@ final class ClusterTrial {
         }
         return running;
     }
+
+static BaselineTrial.Result runBaseline(TrialRequest request, List<Disturbance> disturbances, RunningCluster cluster, UnaryOperator<JobTried> recorder) {
+ClusterTrial part = new ClusterTrial(request, new DisturbanceQueue(disturbances, List.of()), TrialCluster.of(cluster), false, recorder);
+Optional<Ending> ending = part.run(own -> ParsedJobs.on(own, own.directory(), own.machines(), own.systems(), request));
+return new BaselineTrial.Result(part.results(), ending);
+}
 }

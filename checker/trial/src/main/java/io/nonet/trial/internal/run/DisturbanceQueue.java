@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.run;
 
-import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Finding;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.trial.internal.finding.FindingType;
 import java.util.Collections;

@@ -1,5 +1,9 @@
 package io.nonet.trial.internal.run;
 
+import io.nonet.trial.internal.disturb.NodeNeeds;
+import java.util.Optional;
+import io.nonet.trial.internal.round.DisturbanceEffect;
+import io.nonet.trial.internal.disturb.DisturbanceActions;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.disturb.DisturbanceAction;
@@ -22,14 +26,14 @@ public final class FileChoice {
     public FileChoice(List<Group> groups, Topology topology) {
         Members members = new Members(groups);
         for (Disturbance one : Disturbance.values()) {
-            DisturbanceAction action = DisturbanceAction.of(one);
+            DisturbanceAction action = DisturbanceActions.of(one);
             groups.stream()
                     .flatMap(group -> action.selectionReason(group, members).stream())
                     .max(Comparator.comparing(SelectionReason::isDefault)
                             .thenComparing(found -> !found.isForAvailability()))
                     .filter(any ->
-                            TrialPlan.whyPointless(action, topology, groups).isEmpty())
-                    .map(found -> one.lackIn(topology).isPresent() ? new SelectionReason(found.reason(), false) : found)
+                            whyPointless(action, topology, groups).isEmpty())
+                    .map(found -> NodeNeeds.lackIn(one, topology).isPresent() ? new SelectionReason(found.reason(), false) : found)
                     .ifPresent(found -> selectionReasons.put(one, found));
         }
     }
@@ -67,5 +71,18 @@ public final class FileChoice {
                                         + ", since " + one.getValue()),
                         leftOutBy(added.keySet()).values().stream().map("by default it does not get "::concat))
                 .toList();
+    }
+
+    static Optional<String> whyPointless(DisturbanceAction action, Topology topology, List<Group> groups) {
+        if (groups.stream().anyMatch(Group::isBatch)) {
+            if (!action.suitsBatchJobs()) {
+                return Optional.of("it does not apply to a batch job");
+            }
+            if (action.impact().has(DisturbanceEffect.TAKES_CLIENT_AWAY)
+                    && groups.stream().allMatch(Group::isSystem)) {
+                return Optional.of("the work of a sysbatch job goes with its client");
+            }
+        }
+        return action.whyPointless(topology, groups);
     }
 }

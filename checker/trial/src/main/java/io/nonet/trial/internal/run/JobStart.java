@@ -1,5 +1,7 @@
 package io.nonet.trial.internal.run;
 
+import io.nonet.cluster.internal.running.AgentSystems;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
@@ -39,6 +41,7 @@ final class JobStart implements AutoCloseable {
     private static final Duration SLOW = Duration.ofSeconds(20);
 
     private final Cluster cluster;
+private final Machines machines;
     private final TrialJobs jobs;
     private final TrialCluster place;
     private final Starts starts;
@@ -70,11 +73,11 @@ final class JobStart implements AutoCloseable {
         }
     }
 
-    private JobStart(Cluster cluster, TrialJobs jobs, TrialCluster place, Starts starts) {
+    private JobStart(Cluster cluster, Machines machines, TrialJobs jobs, TrialCluster place, Starts starts) {
         this.place = place;
         this.starts = starts;
-        this.inquiry = new StartInquiry(cluster, jobs, place, starts);
-        this.cluster = cluster;
+        this.inquiry = new StartInquiry(cluster, machines, jobs, place, starts);
+        this.cluster = cluster; this.machines = machines;
         this.jobs = jobs;
         this.timeline = cluster.timeline();
         this.begin = timeline.nanos();
@@ -87,9 +90,9 @@ final class JobStart implements AutoCloseable {
 
     /** Empty once all jobs are healthy. */
     static Optional<Failure> run(
-            Cluster cluster, TrialJobs jobs, List<ServiceProbe> probes, TrialCluster place, Starts starts) {
-        try (JobStart start = new JobStart(cluster, jobs, place, starts);
-                ClusterWatch watch = new ClusterWatch(cluster, jobs.timers, node -> false, start::work, () -> 0)) {
+            Cluster cluster, Machines machines, AgentSystems systems, TrialJobs jobs, List<ServiceProbe> probes, TrialCluster place, Starts starts) {
+        try (JobStart start = new JobStart(cluster, machines, jobs, place, starts);
+                ClusterWatch watch = new ClusterWatch(cluster, machines, systems, jobs.timers, node -> false, start::work, () -> 0)) {
             Optional<Failure> failure = start.await(probes, watch);
             if (failure.isEmpty()) {
                 starts.succeeded();
@@ -125,7 +128,7 @@ final class JobStart implements AutoCloseable {
             }
             long asked = timeline.nanos();
             try {
-                relay = Relay.start(cluster);
+                relay = Relay.start(cluster, machines);
             } catch (ConditionTimeoutException | MachineException | EnvironmentUnusableException e) {
                 return Optional.of(new Relay.Work(Duration.ZERO, timeline.since(asked), Duration.ZERO));
             }

@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.run;
 
-import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.junit.Story;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.NoteType;
@@ -38,7 +38,7 @@ final class JobsUnderLoad {
     private final TrialRequest request;
     private final DisturbanceQueue queue;
     private final TrialCluster place;
-    private final Cluster cluster;
+    private final RunningCluster cluster;
     private final ResultLog log;
     private final ClusterErrors errors;
     private final Story story;
@@ -49,7 +49,7 @@ final class JobsUnderLoad {
             TrialRequest request,
             DisturbanceQueue queue,
             TrialCluster place,
-            Cluster cluster,
+            RunningCluster cluster,
             ResultLog log,
             ClusterErrors errors) {
         this.request = request;
@@ -70,15 +70,15 @@ final class JobsUnderLoad {
     /** Starts the jobs and their clients, and has them disturbed. Returns why it did not get that far. */
     Optional<Ending> run(TrialJobs jobs, List<ServiceProbe> chosen, Consumer<Rounds> disturb) {
         // Now, so that the heartbeats during the start count.
-        Heartbeats heartbeats = new Heartbeats(cluster, story);
+        Heartbeats heartbeats = new Heartbeats(cluster, cluster.systems(), story);
         Optional<Ending> failedStart = start(jobs, request.onlyStarts() ? List.of() : chosen);
         errors.requireCompleteAnswers();
         if (failedStart.isPresent()) {
             return failedStart;
         }
         List<ServiceProbe> probes = chosen;
-        if (new Mesh(cluster, jobs).isUsed()) {
-            Clients clients = new Clients(cluster, jobs, Map.of());
+        if (new Mesh(cluster, cluster.machines(), jobs).isUsed()) {
+            Clients clients = new Clients(cluster, cluster.provisioner(), cluster.directory(), cluster.machines(), jobs, Map.of());
             try {
                 probes = clients.awaitMesh(chosen, waits, request.limits().requestTimeout());
             } finally {
@@ -98,10 +98,10 @@ final class JobsUnderLoad {
             return tooShort;
         }
         Map<String, Long> disturbed = new ConcurrentHashMap<>();
-        Clients clients = new Clients(cluster, jobs, disturbed);
+        Clients clients = new Clients(cluster, cluster.provisioner(), cluster.directory(), cluster.machines(), jobs, disturbed);
         try {
 
-            Disks disks = new Disks(cluster, jobs, !jobs.areBatchJobs());
+            Disks disks = new Disks(cluster, cluster.machines(), jobs, !jobs.areBatchJobs());
             Duration timeout = request.limits().requestTimeout();
             List<ServiceProbe> routed = request.through().isPresent()
                     ? clients.through(request.through().get(), probes, timeout)
@@ -153,7 +153,7 @@ final class JobsUnderLoad {
     }
 
     private Optional<Ending> start(TrialJobs jobs, List<ServiceProbe> probes) {
-        return JobStart.run(cluster, jobs, probes, place, queue.starts).map(seen -> {
+        return JobStart.run(cluster, cluster.machines(), cluster.systems(), jobs, probes, place, queue.starts).map(seen -> {
             OperatingSystemMXBean host = ManagementFactory.getOperatingSystemMXBean();
             JobStart.Failure failure = log.mayPutOff
                     ? seen.besideOtherClusters(host.getSystemLoadAverage() / host.getAvailableProcessors())
@@ -162,7 +162,7 @@ final class JobsUnderLoad {
             String reason = failure.excuse()
                     .map(words -> Findings.excuse(words, failure.problem()))
                     .orElse(failure.problem());
-            List<String> denied = new Mesh(cluster, jobs).denied();
+            List<String> denied = new Mesh(cluster, cluster.machines(), jobs).denied();
             denied.forEach(text -> Notes.incident(cluster.timeline(), text));
             String whole = errors.withMissingServices(reason)
                     + denied.stream().map("\n"::concat).collect(Collectors.joining());

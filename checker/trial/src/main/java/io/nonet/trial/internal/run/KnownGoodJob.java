@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.run;
 
+import io.nonet.cluster.internal.Machines;
 import io.nonet.chaos.internal.ProgramImage;
 import io.nonet.cluster.Cluster;
 import io.nonet.jobs.internal.model.GroupBlock;
@@ -125,14 +126,14 @@ public record KnownGoodJob(
     }
 
     /** The job's file, once the clients have its image. */
-    public JobFile prepare(Cluster cluster) {
-        return prepare(cluster, List.of());
+    public JobFile prepare(Cluster cluster, Machines machines) {
+        return prepare(cluster, machines, List.of());
     }
 
     /** Returns the job's file with what these disturbances aim at. */
-    JobFile prepare(Cluster cluster, List<Disturbance> against) {
+    JobFile prepare(Cluster cluster, Machines machines, List<Disturbance> against) {
         if (driver == Driver.DOCKER) {
-            ProgramImage.load(cluster, IMAGE, "/usr/sbin/nginx");
+            ProgramImage.load(cluster, machines, IMAGE, "/usr/sbin/nginx");
         }
         VaultNeeds secrets = readsVault
                 ? VaultNeeds.NONE.withSecret(

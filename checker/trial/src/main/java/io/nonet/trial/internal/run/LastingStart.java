@@ -1,9 +1,9 @@
 package io.nonet.trial.internal.run;
 
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.junit.internal.FailureWords;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobPlan;
-import io.nonet.cluster.Cluster;
 import io.nonet.jobs.internal.KeptData;
 import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.RunFolder;
@@ -30,7 +30,7 @@ import java.util.Set;
  * on after one that does not start. For one use.
  */
 public final class LastingStart implements TrialCluster {
-    private final Cluster cluster;
+    private final RunningCluster cluster;
     private final Optional<RunFolder> folder;
     private final Set<TrialJob> updates = new HashSet<>();
 
@@ -74,7 +74,7 @@ public final class LastingStart implements TrialCluster {
     }
 
     /** @param folder for the logs of tasks that do not start */
-    public LastingStart(Cluster cluster, Optional<RunFolder> folder) {
+    public LastingStart(RunningCluster cluster, Optional<RunFolder> folder) {
         this.cluster = cluster;
         this.folder = folder;
     }
@@ -150,7 +150,7 @@ public final class LastingStart implements TrialCluster {
     private void startUntilOneFails(TrialJobs jobs, List<TrialJob> rest) {
         Optional<JobStart.Failure> failure;
         try {
-            failure = JobStart.run(cluster, jobs, List.of(), this, new Starts());
+            failure = JobStart.run(cluster, cluster.machines(), cluster.systems(), jobs, List.of(), this, new Starts());
         } catch (JobFileException e) {
             // There is no room for it beside the others.
             String reason = timeline().redaction().apply(FailureWords.reason(e));
@@ -220,7 +220,7 @@ public final class LastingStart implements TrialCluster {
     }
 
     @Override
-    public Cluster start() {
+    public RunningCluster start() {
         return cluster;
     }
 

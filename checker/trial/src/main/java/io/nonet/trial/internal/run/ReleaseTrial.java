@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.run;
 
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.junit.internal.FailureWords;
-import io.nonet.cluster.Cluster;
 import io.nonet.observe.internal.Notes;
 import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.scenarios.workload.JobFileException;
@@ -19,7 +19,7 @@ import java.util.Optional;
  * <p>Several jobs are released in the order of their files, and those after a failed rollout are inconclusive. Only the services that both
  * versions have get requests. If the versions check a service differently, it gets only connections, unless the user gives a request.
  */
-record ReleaseTrial(Cluster cluster, DisturbanceQueue queue, JobsUnderLoad load) {
+record ReleaseTrial(RunningCluster cluster, DisturbanceQueue queue, JobsUnderLoad load) {
     /**
      * Returns the jobs, which still run.
      *
@@ -37,7 +37,7 @@ record ReleaseTrial(Cluster cluster, DisturbanceQueue queue, JobsUnderLoad load)
                     "The old version does not work, which says nothing about the new one. " + FailureWords.reason(e));
         }
         failedStart.ifPresent(ending -> {
-            new AppArmorProfiles(cluster).requireNoneToBlame(jobs, ending.reason());
+            new AppArmorProfiles(cluster, cluster.machines()).requireNoneToBlame(jobs, ending.reason());
             JobFileException refusal = OldVersions.unusable(ending.reason());
             throw load.hadTrouble() ? new InconclusiveException(FailureWords.reason(refusal)) : refusal;
         });

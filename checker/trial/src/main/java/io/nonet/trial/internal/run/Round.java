@@ -1,5 +1,7 @@
 package io.nonet.trial.internal.run;
 
+import io.nonet.cluster.internal.running.AgentSystems;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
 import io.nonet.observe.Observation;
@@ -65,6 +67,8 @@ final class Round {
     private final DisturbanceAction action;
     private final Impact impact;
     private final Cluster cluster;
+private final Machines machines;
+private final AgentSystems systems;
     private final TrialJobs jobs;
     private final CheckRuns check;
     private final Random random;
@@ -80,7 +84,7 @@ final class Round {
         this.label = label(disturbances);
         this.action = action;
         this.impact = action.impact();
-        this.cluster = setup.cluster();
+        this.cluster = setup.cluster(); this.machines = setup.cluster().machines(); this.systems = setup.cluster().systems();
         this.jobs = setup.jobs();
         this.random = random;
         this.check = new CheckRuns(
@@ -120,7 +124,7 @@ final class Round {
                             impact.has(DisturbanceEffect.TAKES_CLIENT_AWAY) && !impact.has(DisturbanceEffect.DRAINS)
                                     ? cluster.topology().nomadClients()
                                     : List.of());
-            WorkLaunch.of(cluster, jobs);
+            WorkLaunch.of(cluster, systems, jobs);
         }
     }
 
@@ -142,8 +146,8 @@ final class Round {
         RoundContext context = new RoundContext(setup, check, random, toUndo, repairs);
         try (check;
                 ClusterWatch clusterWatch = new ClusterWatch(
-                        cluster, jobs.timers, setup.disturbed()::containsKey, setup.clients()::control, relayFailures);
-                JobWatch watch = new JobWatch(cluster, jobs);
+                        cluster, machines, systems, jobs.timers, setup.disturbed()::containsKey, setup.clients()::control, relayFailures);
+                JobWatch watch = new JobWatch(cluster, machines, jobs);
                 LaunchWatch launches = new LaunchWatch(jobs)) {
             disturb(context, watch, disks);
             if (unhealthy.isEmpty() && !jobs.areBatchJobs() && !impact.has(DisturbanceEffect.BREAKS_RELEASE)) {
@@ -157,7 +161,7 @@ final class Round {
                     // After a change that has failed, the way back cannot wait for these.
                     context.notes.isHopeless() && Selection.OF_CHANGE.containsAll(disturbances)
                             ? Map.of()
-                            : Leftovers.await(cluster, jobs, watch);
+                            : Leftovers.await(cluster, machines, jobs, watch);
             watch.lookAtHealth();
             return new RoundRecord(
                     label,

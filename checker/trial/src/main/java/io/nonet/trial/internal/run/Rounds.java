@@ -1,11 +1,15 @@
 package io.nonet.trial.internal.run;
 
+import io.nonet.trial.internal.disturb.RehearsalRounds;
+import io.nonet.trial.internal.disturb.DisturbanceActions;
+import io.nonet.cluster.internal.running.Readiness;
+import io.nonet.cluster.internal.running.AgentSystems;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.junit.internal.FailureWords;
-import io.nonet.cluster.internal.RunningCluster;
 import io.nonet.cluster.Cluster;
 import io.nonet.junit.Story;
 import io.nonet.observe.Observation.JobTried;
-import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Finding;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.Notes;
 import io.nonet.scenarios.trial.Disturbance;
@@ -52,6 +56,9 @@ final class Rounds {
     private final ResultLog log;
     private final ClusterErrors errors;
     private final Cluster cluster;
+private final Machines machines;
+private final AgentSystems systems;
+private final Readiness readiness;
     private final TrialJobs jobs;
     private final Story story;
     private boolean hasDisturbed;
@@ -65,7 +72,7 @@ final class Rounds {
         this.place = place;
         this.log = log;
         this.errors = errors;
-        this.cluster = setup.cluster();
+        this.cluster = setup.cluster(); this.machines = setup.cluster().machines(); this.systems = setup.cluster().systems(); this.readiness = setup.cluster().readiness();
         this.jobs = setup.jobs();
         this.story = new Story(cluster.timeline());
     }
@@ -76,7 +83,7 @@ final class Rounds {
      * @throws InconclusiveException if the jobs do not work even before the first one
      */
     void run(DisturbanceQueue queue) {
-        ShortTimers timers = new ShortTimers(cluster);
+        ShortTimers timers = new ShortTimers(cluster, machines, readiness);
         try {
             for (Optional<Disturbance> next = queue.next(place::takes);
                     next.isPresent();
@@ -90,7 +97,7 @@ final class Rounds {
                             .forEach(round::add);
                 }
                 place.begins(round);
-                if (DisturbanceAction.of(round).needsShortTimers()) {
+                if (DisturbanceActions.of(round).needsShortTimers()) {
                     areBack = timers.apply(jobs, areBack);
                 }
                 run(round);
@@ -130,7 +137,7 @@ final class Rounds {
                         .orElse(ending));
         Selection.OF_CHANGE.forEach(queue::take);
         Optional<Played> before =
-                prepare(change, rehearsal.withoutChange(), inVain).flatMap(round -> play(round, inVain));
+                prepare(change, RehearsalRounds.withoutChange(rehearsal), inVain).flatMap(round -> play(round, inVain));
         if (before.filter(own -> !Recovery.areServing(own.record())).isPresent()) {
             inVain.accept(new Ending(
                     Verdict.INCONCLUSIVE,
@@ -148,13 +155,12 @@ final class Rounds {
             }
             place.begins(change);
             areBack = true;
-            prepare(change, rehearsal.rollout(known), inVain)
+            prepare(change, RehearsalRounds.rollout(rehearsal, known), inVain)
                     .flatMap(round -> play(round, inVain))
                     .ifPresent(own -> add(change, own));
         }
         List<Disturbance> back = List.of(Disturbance.WAY_BACK);
-        rehearsal
-                .wayBack()
+        RehearsalRounds.wayBack(rehearsal)
                 .ifPresentOrElse(
                         action -> {
                             place.begins(back);
@@ -213,7 +219,7 @@ final class Rounds {
 
     /** A round that shows nothing is repeated if Nonet's own connection to the cluster was interrupted in it. */
     private void runAlone(Disturbance disturbance, int repeats) {
-        Duration stalled = RunningCluster.of(cluster).machines().totalTimeStalled();
+        Duration stalled = machines.totalTimeStalled();
         List<Ending> inVain = new ArrayList<>();
         Optional<Played> played = prepare(List.of(disturbance), inVain::add)
                 .filter(round -> !skipsForLackOfDependencies(disturbance))
@@ -224,7 +230,7 @@ final class Rounds {
                 .or(() -> played.map(Played::verdicts).flatMap(ResultLog::reasonToRepeat));
         if (spoilt.isPresent()
                 && repeats > 0
-                && RunningCluster.of(cluster).machines().totalTimeStalled().compareTo(stalled) > 0) {
+                && machines.totalTimeStalled().compareTo(stalled) > 0) {
             log.keepAttempt(disturbance, spoilt.get());
             String why = "since this host's connection to the cluster was interrupted";
             story.step("repeat " + disturbance.label() + ", " + why, () -> {});
@@ -238,7 +244,7 @@ final class Rounds {
     }
 
     private boolean skipsForLackOfDependencies(Disturbance disturbance) {
-        if (!DisturbanceAction.of(disturbance).needsDependencies()
+        if (!DisturbanceActions.of(disturbance).needsDependencies()
                 || !setup.chosenDependencies().isEmpty()) {
             return false;
         }
@@ -319,7 +325,7 @@ final class Rounds {
 
     /** Makes sure that the jobs work. Empty if they do not, which {@code inVain} is told. */
     private Optional<Round> prepare(List<Disturbance> disturbances, Consumer<Ending> inVain) {
-        return prepare(disturbances, DisturbanceAction.of(disturbances).on(setup), inVain);
+        return prepare(disturbances, DisturbanceActions.of(disturbances).on(setup), inVain);
     }
 
     private Optional<Round> prepare(List<Disturbance> disturbances, DisturbanceAction action, Consumer<Ending> inVain) {
@@ -329,13 +335,13 @@ final class Rounds {
             story.step("prepare the jobs for " + label, () -> {
                 // A check_restart takes an attempt, and what an earlier round has left of those must not decide.
                 if (!areBack
-                        || (DisturbanceAction.of(disturbances).impact().has(DisturbanceEffect.FREEZES_TASK)
+                        || (DisturbanceActions.of(disturbances).impact().has(DisturbanceEffect.FREEZES_TASK)
                                 && jobs.haveUsedUpAttempts())) {
                     restart();
                 }
-                if (DisturbanceAction.of(disturbances).needsDependencies()
+                if (DisturbanceActions.of(disturbances).needsDependencies()
                         && setup.dependencies().isEmpty()) {
-                    setup.dependencies().addAll(Dependency.watch(cluster, jobs, round::prepare));
+                    setup.dependencies().addAll(Dependency.watch(cluster, machines, systems, jobs, round::prepare));
                 } else {
                     round.prepare();
                 }
@@ -400,7 +406,7 @@ final class Rounds {
         story.await(
                 "wait until the cluster is ready",
                 Polling.READY_AGAIN,
-                () -> RunningCluster.of(cluster).readiness().check().recover(Polling.READY_AGAIN));
+                () -> readiness.check().recover(Polling.READY_AGAIN));
         if (jobs.areBatchJobs()) {
             return;
         }

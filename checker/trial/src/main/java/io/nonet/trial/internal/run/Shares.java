@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.run;
 
+import io.nonet.trial.internal.disturb.DisturbanceActions;
 import io.nonet.docker.internal.EngineCapacity;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.ResourcesBlock;
@@ -9,7 +10,6 @@ import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.disturb.AgentLoss;
-import io.nonet.trial.internal.disturb.DisturbanceAction;
 import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
@@ -64,7 +64,7 @@ public final class Shares {
         this.together = plan.runs().stream()
                 .filter(one -> sharesRounds
                         && groups.stream().noneMatch(Group::isBatch)
-                        && DisturbanceAction.of(one) instanceof AgentLoss loss
+                        && DisturbanceActions.of(one) instanceof AgentLoss loss
                         && (sparesAnAgent || !loss.impact().has(DisturbanceEffect.HITS_CLIENT)))
                 .toList();
     }
@@ -140,9 +140,9 @@ public final class Shares {
                 .mapToLong(round -> round.equals(Selection.OF_RELEASE)
                         // The jobs start once more, and are rolled out twice.
                         ? 3
-                                * secondsOf(DisturbanceAction.of(Disturbance.RELEASE)
+                                * secondsOf(DisturbanceActions.of(Disturbance.RELEASE)
                                         .impact())
-                        : secondsOf(DisturbanceAction.of(round).impact()))
+                        : secondsOf(DisturbanceActions.of(round).impact()))
                 .sum();
     }
 

@@ -1,5 +1,7 @@
 package io.nonet.trial.internal.run;
 
+import io.nonet.trial.internal.disturb.NodeNeeds;
+import io.nonet.trial.internal.disturb.DisturbanceActions;
 import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.model.TaskBlock;
@@ -36,7 +38,7 @@ public final class SmallestTopology {
                 .collect(Collectors.joining())
                 .toLowerCase(Locale.ROOT);
         List<DisturbanceAction> actions =
-                disturbances.stream().map(DisturbanceAction::of).toList();
+                disturbances.stream().map(DisturbanceActions::of).toList();
         Set<Driver> drivers = EnumSet.copyOf(full.drivers());
         // Connect's Envoy proxies run in Docker.
         if (jobs.stream().noneMatch(SmallestTopology::needsDocker) && !full.connect()) {
@@ -53,7 +55,7 @@ public final class SmallestTopology {
                 ? lean
                 : Stream.of(withServers(lean, 1), withServers(lean, 3))
                         .filter(small -> disturbances.stream()
-                                .allMatch(one -> one.lackIn(small).equals(one.lackIn(full))))
+                                .allMatch(one -> NodeNeeds.lackIn(one, small).equals(NodeNeeds.lackIn(one, full))))
                         .findFirst()
                         .orElse(lean);
     }

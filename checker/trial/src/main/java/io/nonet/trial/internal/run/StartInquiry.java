@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.run;
 
+import io.nonet.cluster.internal.Machines;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
 import io.nonet.jobs.internal.model.TaskBlock;
@@ -38,7 +39,7 @@ final class StartInquiry implements TrialJobs.StartObserver {
     /** The drivers whose tasks Nonet finds among the processes of a client. */
     private static final Set<String> KNOWN_DRIVERS = Set.of("docker", "exec", "raw_exec", "java");
 
-    private final Cluster cluster;
+    private final Machines machines;
     private final Timeline timeline;
     private final TrialJobs jobs;
     private final TrialCluster place;
@@ -57,8 +58,8 @@ final class StartInquiry implements TrialJobs.StartObserver {
         }
     }
 
-    StartInquiry(Cluster cluster, TrialJobs jobs, TrialCluster place, Starts starts) {
-        this.cluster = cluster;
+    StartInquiry(Cluster cluster, Machines machines, TrialJobs jobs, TrialCluster place, Starts starts) {
+        this.machines = machines;
         this.timeline = cluster.timeline();
         this.jobs = jobs;
         this.place = place;
@@ -184,7 +185,7 @@ final class StartInquiry implements TrialJobs.StartObserver {
 
     private Optional<String> unreportedEnd() {
         for (Allocation allocation : jobs.running()) {
-            Set<String> alive = Processes.byTask(cluster, allocation).keySet();
+            Set<String> alive = Processes.byTask(machines, allocation).keySet();
             Optional<String> gone = jobs.groups().stream()
                     .filter(group -> group.has(allocation) && !alive.contains(""))
                     .flatMap(group -> group.block().tasks().stream())

@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.run;
 
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cluster.Cluster;
 import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Observation.JobTried;
@@ -21,8 +22,8 @@ public interface TrialCluster {
             }
 
             @Override
-            public Cluster start() {
-                return cluster;
+            public RunningCluster start() {
+                return RunningCluster.of(cluster);
             }
         };
     }
@@ -30,7 +31,7 @@ public interface TrialCluster {
     Timeline timeline();
 
     /** Returns the cluster once it is ready. */
-    Cluster start();
+    RunningCluster start();
 
     default boolean takes(Disturbance disturbance) {
         return true;

@@ -1,5 +1,7 @@
 package io.nonet.trial.internal.run;
 
+import io.nonet.trial.internal.disturb.NodeNeeds;
+import io.nonet.trial.internal.disturb.DisturbanceActions;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.disturb.DisturbanceAction;
@@ -36,20 +38,7 @@ public record TrialPlan(List<Disturbance> runs, List<Skip> skips) {
     }
 
     public static TrialPlan of(Selection selection, Topology topology, List<Group> groups) {
-        return plan(selection, topology, action -> whyPointless(action, topology, groups));
-    }
-
-    static Optional<String> whyPointless(DisturbanceAction action, Topology topology, List<Group> groups) {
-        if (groups.stream().anyMatch(Group::isBatch)) {
-            if (!action.suitsBatchJobs()) {
-                return Optional.of("it does not apply to a batch job");
-            }
-            if (action.impact().has(DisturbanceEffect.TAKES_CLIENT_AWAY)
-                    && groups.stream().allMatch(Group::isSystem)) {
-                return Optional.of("the work of a sysbatch job goes with its client");
-            }
-        }
-        return action.whyPointless(topology, groups);
+        return plan(selection, topology, action -> FileChoice.whyPointless(action, topology, groups));
     }
 
     /** Makes the plan for jobs that do not differ from their old versions. */
@@ -59,7 +48,7 @@ public record TrialPlan(List<Disturbance> runs, List<Skip> skips) {
                 topology,
                 action -> action.impact().has(DisturbanceEffect.CHANGES_FILE)
                         ? Optional.of("the old version is the same job as the new one")
-                        : whyPointless(action, topology, groups));
+                        : FileChoice.whyPointless(action, topology, groups));
     }
 
     private static TrialPlan plan(
@@ -67,8 +56,8 @@ public record TrialPlan(List<Disturbance> runs, List<Skip> skips) {
         List<Disturbance> runs = new ArrayList<>();
         List<Skip> skips = new ArrayList<>();
         for (Disturbance one : selection.all()) {
-            DisturbanceAction action = DisturbanceAction.of(one);
-            Optional<String> lack = one.lackIn(topology);
+            DisturbanceAction action = DisturbanceActions.of(one);
+            Optional<String> lack = NodeNeeds.lackIn(one, topology);
             lack.map(nodes -> "it needs " + nodes)
                     .or(() -> Optional.of("no old version was given (--from)")
                             .filter(any -> Selection.OF_RELEASE.contains(one) && !selection.hasOldVersion()))

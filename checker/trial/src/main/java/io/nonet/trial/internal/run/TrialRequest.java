@@ -12,7 +12,6 @@ import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.jobs.internal.parse.GivenValues;
-import io.nonet.topology.Topology;
 import io.nonet.trial.internal.change.PlannedChange;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Limits;
@@ -107,18 +106,6 @@ public record TrialRequest(
                 false,
                 writes,
                 Optional.of(planned));
-    }
-
-    /** Returns a copy with the disturbances that its jobs make relevant in this cluster. */
-    public TrialRequest forJobs(ParsedJobs parsed, Topology topology) {
-        return with(
-                files,
-                selection.forJobs(
-                        parsed.running(onlyStarts()).stream()
-                                .map(AdaptedJob::model)
-                                .toList(),
-                        topology,
-                        limits));
     }
 
     /** One that only starts its jobs. */

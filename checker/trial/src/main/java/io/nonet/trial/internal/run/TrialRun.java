@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.run;
 
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.junit.internal.FailureWords;
 import io.nonet.client.ClientException;
 import io.nonet.cluster.Cluster;
@@ -8,7 +9,7 @@ import io.nonet.cluster.NotReadyException;
 import io.nonet.observe.Observation.Check;
 import io.nonet.observe.Observation.Diagnosed;
 import io.nonet.observe.Observation.JobTried;
-import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Finding;
 import io.nonet.observe.Observation.RoundRecorded;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.Verdict;
@@ -41,10 +42,10 @@ public final class TrialRun {
     private static final long STOP_SECONDS = 20;
 
     private final TrialRequest request;
-    private final Function<Cluster, ParsedJobs> parser;
+    private final Function<RunningCluster, ParsedJobs> parser;
     private final DisturbanceQueue queue;
 
-    private TrialRun(TrialRequest request, Function<Cluster, ParsedJobs> parser, List<Disturbance> together) {
+    private TrialRun(TrialRequest request, Function<RunningCluster, ParsedJobs> parser, List<Disturbance> together) {
         this.parser = parser;
         this.request = request;
         this.queue = new DisturbanceQueue(request.selection().all(), together);
@@ -80,7 +81,7 @@ public final class TrialRun {
      *
      * @param parser gives the jobs on a cluster
      */
-    public static TrialResult run(TrialRequest request, Function<Cluster, ParsedJobs> parser, List<Cluster> clusters) {
+    public static TrialResult run(TrialRequest request, Function<RunningCluster, ParsedJobs> parser, List<Cluster> clusters) {
         TrialRun run = new TrialRun(choosing(request, parser, clusters.get(0)), parser, List.of());
         List<Part> parts = run.runAll(clusters.stream().map(TrialCluster::of).toList(), false);
         return run.result(parts, parts);
@@ -144,13 +145,13 @@ public final class TrialRun {
     }
 
     /** What keeps the jobs from being read here does so again in the trial, which tells it. */
-    private static TrialRequest choosing(TrialRequest request, Function<Cluster, ParsedJobs> parser, Cluster cluster) {
+    private static TrialRequest choosing(TrialRequest request, Function<RunningCluster, ParsedJobs> parser, Cluster cluster) {
         if (!request.selection().followsFiles()) {
             return request;
         }
         try {
             cluster.timeline().keepSecret(request.secrets().get());
-            return request.forJobs(parser.apply(cluster), cluster.topology());
+            return ParsedJobs.forJobs(request, parser.apply(RunningCluster.of(cluster)), cluster.topology());
         } catch (JobFileException | ClientException | MachineException e) {
             return request;
         }

@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.start;
 
 import io.nonet.jobs.internal.model.Origin;
-import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.Advice;
 import io.nonet.trial.internal.finding.FindingType;
 import java.util.List;
 import java.util.Optional;

@@ -58,7 +58,7 @@ final class Amqp implements Protocol {
         Map<String, String> file = new HashMap<>();
         Stream.of(main.endsWith(".conf") ? main : main + ".conf", more.replaceFirst("/\\*[^/]*$", "") + "/")
                 .flatMap(path -> task.files(path).stream())
-                .forEach(text -> file.putAll(Words.variables(text)));
+                .forEach(text -> file.putAll(TaskVariables.variables(text)));
         Login inFile = new Login(
                 file.getOrDefault("default_user", GUEST),
                 file.getOrDefault("default_pass", ""),

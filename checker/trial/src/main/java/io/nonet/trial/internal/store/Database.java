@@ -238,7 +238,7 @@ public final class Database implements Store {
         Connection(
                 Protocol protocol, InetSocketAddress address, Duration timeout, Login login, Protocol.Records records)
                 throws Failure {
-            SessionSocket own = new SessionSocket(protocol, address, timeout);
+            SessionSocket own = new SessionSocket(protocol::explain, address, timeout);
             this.wire = own;
             this.session = own.call(() -> protocol.logIn(own, login, records));
         }

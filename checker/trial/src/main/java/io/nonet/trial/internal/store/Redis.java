@@ -77,7 +77,7 @@ final class Redis implements Protocol {
                 if (word.equals("--requirepass")) {
                     add("", rest.hasNext() ? rest.next() : "");
                 } else if (option.matches()) {
-                    Words.ofSetting(option.group(1)).stream().limit(1).forEach(password -> add("", password));
+                    TaskVariables.ofSetting(option.group(1)).stream().limit(1).forEach(password -> add("", password));
                 } else if (FILE.matcher(word).matches()) {
                     inFile(word, depth + 1);
                 } else if (word.contains(" ") && (word.contains("-server") || word.contains("--requirepass"))) {
@@ -95,7 +95,7 @@ final class Redis implements Protocol {
                     inArguments(Words.ofShell(text, task), depth);
                 } else {
                     text.lines()
-                            .map(Words::ofSetting)
+                            .map(TaskVariables::ofSetting)
                             .filter(line -> line.size() > 1)
                             .forEach(line -> inSetting(line, depth));
                 }

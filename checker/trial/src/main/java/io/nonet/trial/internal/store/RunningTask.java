@@ -1,11 +1,10 @@
 package io.nonet.trial.internal.store;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.Machines;
 import static io.nonet.client.internal.JsonNodes.valuesOf;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.nomad.Allocation;
-import io.nonet.cluster.Cluster;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.jobs.internal.health.TaskProcesses;
@@ -75,8 +74,8 @@ public final class RunningTask {
      *
      * @throws MachineException if the client is off, or cannot tell
      */
-    public static List<RunningTask> of(Cluster cluster, GroupBlock group, Allocation allocation) {
-        Machine client = RunningCluster.of(cluster).machines().of(allocation.nodeName());
+    public static List<RunningTask> of(Machines machines, GroupBlock group, Allocation allocation) {
+        Machine client = machines.of(allocation.nodeName());
         return of(group.tasks(), allocation.id(), arguments -> TaskProcesses.ask(client, arguments));
     }
 
@@ -111,15 +110,15 @@ public final class RunningTask {
             Map<String, String> rendered = new HashMap<>();
             block.templates().stream()
                     .filter(TemplateBlock::isEnvironment)
-                    .flatMap(template -> files.apply(Words.interpolated(template.destination(), variables)).stream())
-                    .forEach(text -> rendered.putAll(Words.variables(text)));
+                    .flatMap(template -> files.apply(TaskVariables.interpolated(template.destination(), variables)).stream())
+                    .forEach(text -> rendered.putAll(TaskVariables.variables(text)));
             rendered.forEach(variables::putIfAbsent);
             block.environment()
                     .get()
-                    .forEach((key, value) -> variables.putIfAbsent(key, Words.interpolated(value, variables)));
+                    .forEach((key, value) -> variables.putIfAbsent(key, TaskVariables.interpolated(value, variables)));
         }
         if (!found.has("arguments")) {
-            block.texts().get().forEach(text -> arguments.add(Words.interpolated(text, variables)));
+            block.texts().get().forEach(text -> arguments.add(TaskVariables.interpolated(text, variables)));
         }
         return new RunningTask(block.name(), programs, variables, arguments, files);
     }

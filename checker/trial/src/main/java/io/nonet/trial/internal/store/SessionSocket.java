@@ -1,5 +1,7 @@
 package io.nonet.trial.internal.store;
 
+import java.util.Optional;
+import java.util.function.Function;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -25,7 +27,7 @@ final class SessionSocket {
     private static final ScheduledThreadPoolExecutor TIMER = timer();
     private static final ThreadLocal<SessionSocket> CALLING = new ThreadLocal<>();
 
-    private final Protocol protocol;
+    private final Function<Exception, Optional<Failure>> explainer;
     private final InetSocketAddress address;
     private final Duration timeout;
     private final Socket socket = new Socket(Proxy.NO_PROXY);
@@ -61,8 +63,8 @@ final class SessionSocket {
         }
     }
 
-    SessionSocket(Protocol protocol, InetSocketAddress address, Duration timeout) {
-        this.protocol = protocol;
+    SessionSocket(Function<Exception, Optional<Failure>> explainer, InetSocketAddress address, Duration timeout) {
+        this.explainer = explainer;
         this.address = address;
         this.timeout = timeout;
     }
@@ -114,7 +116,7 @@ final class SessionSocket {
             if (isLate || e instanceof TimeoutException) {
                 throw Failure.unavailable("timeout");
             }
-            throw e instanceof Failure own ? own : protocol.explain(e).orElseGet(Failure::closed);
+            throw e instanceof Failure own ? own : explainer.apply(e).orElseGet(Failure::closed);
         } finally {
             disarm();
             CALLING.remove();

@@ -10,7 +10,7 @@ import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.model.Origin;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
-import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Finding;
 import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.jobs.internal.parse.GivenValues;
 import io.nonet.topology.Topology;

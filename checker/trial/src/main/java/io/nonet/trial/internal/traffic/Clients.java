@@ -1,7 +1,11 @@
 package io.nonet.trial.internal.traffic;
 
+import io.nonet.jobs.internal.relay.Target;
+import io.nonet.jobs.internal.relay.Forwarder;
+import io.nonet.cluster.internal.Machines;
+import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.Provisioner;
 import io.nonet.jobs.internal.running.TrafficSender;
-import io.nonet.cluster.internal.RunningCluster;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.Cluster;
@@ -82,6 +86,9 @@ public final class Clients implements AutoCloseable {
             "The service that is called needs a sidecar or a terminating gateway. A sidecar passes calls to 127.0.0.1 at its service's port, or at local_service_port: check that the task listens there. A label with \"to\" stands for the port outside.";
 
     private final Cluster cluster;
+private final Provisioner provisioner;
+private final ClusterDirectory directory;
+private final Machines machines;
     private final TrialJobs jobs;
     private final Targets targets;
     private final Stores stores;
@@ -108,15 +115,15 @@ public final class Clients implements AutoCloseable {
     private volatile boolean isGraceful;
 
     /** @param disturbed the nodes that the current disturbance aims at, each with the moment of its latest hit */
-    public Clients(Cluster cluster, TrialJobs jobs, Map<String, Long> disturbed) {
-        this.cluster = cluster;
+    public Clients(Cluster cluster, Provisioner provisioner, ClusterDirectory directory, Machines machines, TrialJobs jobs, Map<String, Long> disturbed) {
+        this.cluster = cluster; this.provisioner = provisioner; this.directory = directory; this.machines = machines;
         this.jobs = jobs;
-        this.mesh = new Mesh(cluster, jobs);
-        this.targets = new Targets(cluster, jobs, disturbed, closers::push);
+        this.mesh = new Mesh(cluster, machines, jobs);
+        this.targets = new Targets(cluster, machines, jobs, disturbed, closers::push);
         this.relay = new Story(cluster.timeline())
-                .await("wait until Nonet can reach the cluster's network", Polling.SOON, () -> Relay.start(cluster));
+                .await("wait until Nonet can reach the cluster's network", Polling.SOON, () -> Relay.start(cluster, machines));
         closers.push(relay::close);
-        this.stores = new Stores(cluster, jobs, targets, this::dialer);
+        this.stores = new Stores(cluster, machines, jobs, targets, this::dialer);
         closers.push(stores::close);
     }
 
@@ -164,7 +171,7 @@ public final class Clients implements AutoCloseable {
 
     /** The part of a request's time that is the way to a distant cluster: to connect, for TLS, and to ask. */
     private Duration travel(ServiceProbe probe) {
-        return RunningCluster.of(cluster).machines().longestRoundTrip()
+        return machines.longestRoundTrip()
                 .multipliedBy(2L + (probe.call().tls() ? 1 : 0) + (probe.hasSidecar() ? 1 : 0));
     }
 
@@ -209,7 +216,7 @@ public final class Clients implements AutoCloseable {
                 sent.stream().filter(probe -> !probe.isRequest()).toList();
         // MySQL blocks a host after a hundred connections without a login.
         connections.forEach(this::stop);
-        stores.find(sent, timeout.plus(RunningCluster.of(cluster).machines().longestRoundTrip().multipliedBy(TRIPS_OF_A_WRITE)));
+        stores.find(sent, timeout.plus(machines.longestRoundTrip().multipliedBy(TRIPS_OF_A_WRITE)));
         connections.stream().filter(probe -> !stores.found.containsKey(probe)).forEach(this::resume);
         stores.refused.forEach((probe, why) -> Notes.incident(
                 cluster.timeline(),
@@ -398,7 +405,7 @@ public final class Clients implements AutoCloseable {
                 .map(job -> job.spec().namespace())
                 .collect(Collectors.toSet());
         EdgeBalancer edge = new Story(cluster.timeline())
-                .step("start " + balancer.label(), () -> new EdgeBalancer(cluster, balancer, tags, namespaces));
+                .step("start " + balancer.label(), () -> new EdgeBalancer(cluster, provisioner, directory, machines, balancer, tags, namespaces));
         closers.push(edge::close);
         this.edge = Optional.of(edge);
         Map<ServiceProbe, ServiceProbe> routed = new LinkedHashMap<>();
@@ -616,10 +623,10 @@ public final class Clients implements AutoCloseable {
 
     /** Call it before a node loses power: requests may be relayed by it. */
     public void leave(NodeSpec node) {
-        relay.leave(cluster, node);
+        relay.leave(machines, node);
     }
 
     public void restartRelay() {
-        relay.restart(cluster);
+        relay.restart(machines);
     }
 }

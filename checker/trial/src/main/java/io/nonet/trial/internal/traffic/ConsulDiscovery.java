@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.traffic;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.client.ClientException;
 import io.nonet.client.consul.HealthCheck;
 import io.nonet.client.consul.ServiceInstance;
@@ -22,8 +22,8 @@ final class ConsulDiscovery implements Discovery {
 
     private final Instances instances;
 
-    ConsulDiscovery(Cluster cluster, String service, Map<String, Long> disturbed) {
-        this.instances = Instances.follow(cluster.consul(), service, health(cluster, disturbed), cluster.timeline());
+    ConsulDiscovery(Cluster cluster, Machines machines, String service, Map<String, Long> disturbed) {
+        this.instances = Instances.follow(cluster.consul(), service, health(cluster, machines, disturbed), cluster.timeline());
     }
 
     /**
@@ -39,7 +39,7 @@ final class ConsulDiscovery implements Discovery {
      *
      * @param disturbed the nodes that the current disturbance aims at, each with the moment of its latest hit
      */
-    static Predicate<ServiceInstance> health(Cluster cluster, Map<String, Long> disturbed) {
+    static Predicate<ServiceInstance> health(Cluster cluster, Machines machines, Map<String, Long> disturbed) {
         Map<String, Long> awayAfterHit = new HashMap<>();
         return instance -> {
             String node = ConsulNames.nodeOf(instance.node().name());
@@ -53,16 +53,16 @@ final class ConsulDiscovery implements Discovery {
                     .anyMatch(check -> !check.isPassing() && check.serviceId().isEmpty())) {
                 awayAfterHit.put(node, hit);
             }
-            return instance.isPassing() && (!hit.equals(awayAfterHit.get(node)) || passesAtItsAgent(cluster, instance));
+            return instance.isPassing() && (!hit.equals(awayAfterHit.get(node)) || passesAtItsAgent(cluster, machines, instance));
         };
     }
 
-    private static boolean passesAtItsAgent(Cluster cluster, ServiceInstance instance) {
+    private static boolean passesAtItsAgent(Cluster cluster, Machines machines, ServiceInstance instance) {
         try {
             var own = cluster.consul(cluster.topology()
                             .node(ConsulNames.nodeOf(instance.node().name())))
                     .withCallTimeout(
-                            AGENT_TIMEOUT.plus(RunningCluster.of(cluster).machines().longestRoundTrip().multipliedBy(2)))
+                            AGENT_TIMEOUT.plus(machines.longestRoundTrip().multipliedBy(2)))
                     .services();
             String id = instance.service().id();
             // Checks first: they are removed with their service.

@@ -1,6 +1,9 @@
 package io.nonet.trial.internal.traffic;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.jobs.internal.relay.Target;
+import io.nonet.cluster.internal.Machines;
+import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.Provisioner;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -52,6 +55,7 @@ public final class EdgeBalancer implements AutoCloseable {
     private static final String STAND_INS = "nonet-middlewares";
 
     private final Cluster cluster;
+private final Machines machines;
     private final Balancer balancer;
     private final Map<ServiceProbe, List<String>> tags;
     private final List<String> entryPoints;
@@ -60,15 +64,15 @@ public final class EdgeBalancer implements AutoCloseable {
     private boolean hasStandIns;
 
     /** @param tags of each probe's service, as they are registered */
-    EdgeBalancer(Cluster cluster, Balancer balancer, Map<ServiceProbe, List<String>> tags, Set<String> namespaces) {
-        this.cluster = cluster;
+    EdgeBalancer(Cluster cluster, Provisioner provisioner, ClusterDirectory directory, Machines machines, Balancer balancer, Map<ServiceProbe, List<String>> tags, Set<String> namespaces) {
+        this.cluster = cluster; this.machines = machines;
         this.balancer = balancer;
         this.tags = tags;
         this.story = new Story(cluster.timeline());
         this.entryPoints = Stream.concat(Stream.of("nonet"), named("entrypoints"))
                 .distinct()
                 .toList();
-        Access access = RunningCluster.of(cluster).directory().read();
+        Access access = directory.read();
         List<MachineFile> files = new ArrayList<>(List.of(
                 file("ca.pem", access.caCertificatePem()),
                 file("client.pem", access.operator().certificatePem()),
@@ -85,7 +89,7 @@ public final class EdgeBalancer implements AutoCloseable {
                                 file("others.yaml", standIns(!namespaces.isEmpty())))
                         : List.of(file("fabio.properties", fabio())));
         this.container = SideContainer.startConfined(
-                cluster,
+                cluster, provisioner, machines,
                 "edge",
                 isTraefik
                         ? Optional.of(DockerProvisioner.connect()
@@ -286,7 +290,7 @@ public final class EdgeBalancer implements AutoCloseable {
                     .nodes(agent.servers())
                     .forEach(server -> text.append("  server %s %s:%d\n"
                             .formatted(
-                                    server.name(), RunningCluster.of(cluster).machines().of(server).address(), port(agent))));
+                                    server.name(), machines.of(server).address(), port(agent))));
         }
         return text.toString();
     }

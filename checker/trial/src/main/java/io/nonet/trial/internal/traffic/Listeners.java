@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.traffic;
 
+import io.nonet.cluster.internal.Machines;
 import io.nonet.client.nomad.Allocation;
-import io.nonet.cluster.Cluster;
 import io.nonet.jobs.internal.model.PortBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.scenarios.workload.RunningJob;
@@ -17,9 +17,9 @@ import java.util.stream.Collectors;
  *
  * @param labels the port as the job file names it, and those to which a sidecar passes its connections
  */
-record Listeners(Cluster cluster, RunningJob job, Group group, Allocation allocation, List<String> labels) {
+record Listeners(Machines machines, RunningJob job, Group group, Allocation allocation, List<String> labels) {
     List<RunningTask> tasks() {
-        return RunningTask.of(cluster, group.block(), allocation);
+        return RunningTask.of(machines, group.block(), allocation);
     }
 
     /** The tasks that may have the port. A container with a network of its own has only those that it publishes. */

@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.traffic;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.client.MutualTls;
 import io.nonet.client.consul.ConsulConnect;
 import io.nonet.client.nomad.Allocation;
@@ -36,10 +36,11 @@ public final class Mesh {
     private static final String CALL = Resources.text(Mesh.class, "call-upstream.sh");
 
     private final Cluster cluster;
+private final Machines machines;
     private final TrialJobs jobs;
 
-    public Mesh(Cluster cluster, TrialJobs jobs) {
-        this.cluster = cluster;
+    public Mesh(Cluster cluster, Machines machines, TrialJobs jobs) {
+        this.cluster = cluster; this.machines = machines;
         this.jobs = jobs;
     }
 
@@ -183,7 +184,7 @@ public final class Mesh {
         if (caller.isEmpty()) {
             return Optional.of(what + "no instance runs");
         }
-        Machine machine = RunningCluster.of(cluster).machines().of(caller.get().nodeName());
+        Machine machine = machines.of(caller.get().nodeName());
         boolean inBridge = upstream.group().block().isInBridge();
         ExecResult result = machine.exec(
                 Polling.SOON,

@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.traffic;
 
-import io.nonet.chaos.internal.workload.RepeatedWork;
+import io.nonet.cluster.internal.RepeatedWork;
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.jobs.internal.discovery.Instance;

@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.traffic;
 
+import io.nonet.jobs.internal.relay.Target;
 import io.nonet.jobs.internal.relay.DialerSockets;
 import io.nonet.jobs.internal.running.TrafficSender;
 import static java.nio.charset.StandardCharsets.UTF_8;

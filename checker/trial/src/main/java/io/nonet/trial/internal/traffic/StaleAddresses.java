@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.traffic;
 
+import io.nonet.jobs.internal.relay.Target;
 import io.nonet.trial.internal.round.Group;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,5 +1,8 @@
 package io.nonet.trial.internal.traffic;
 
+import io.nonet.jobs.internal.relay.Target;
+import io.nonet.jobs.internal.relay.Forwarder;
+import io.nonet.cluster.internal.Machines;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.client.ClientException;
@@ -46,6 +49,7 @@ final class Stores implements AutoCloseable {
     private static final Duration TO_REPLICATE = Duration.ofSeconds(15);
 
     private final Cluster cluster;
+private final Machines machines;
     private final TrialJobs jobs;
     private final Targets targets;
     private final Function<ServiceProbe, Dialer> dialers;
@@ -68,8 +72,8 @@ final class Stores implements AutoCloseable {
     /** Why the other servers that Nonet knows have none. */
     final Map<ServiceProbe, String> refused = new LinkedHashMap<>();
 
-    Stores(Cluster cluster, TrialJobs jobs, Targets targets, Function<ServiceProbe, Dialer> dialers) {
-        this.cluster = cluster;
+    Stores(Cluster cluster, Machines machines, TrialJobs jobs, Targets targets, Function<ServiceProbe, Dialer> dialers) {
+        this.cluster = cluster; this.machines = machines;
         this.jobs = jobs;
         this.targets = targets;
         this.dialers = dialers;
@@ -152,7 +156,7 @@ final class Stores implements AutoCloseable {
                                 .toList()
                         : List.of(port))
                 .distinct()
-                .map(labels -> new Listeners(cluster, jobs.of(group).running, group, allocation, labels));
+                .map(labels -> new Listeners(machines, jobs.of(group).running, group, allocation, labels));
     }
 
     /** A service without a port has that of its check. */

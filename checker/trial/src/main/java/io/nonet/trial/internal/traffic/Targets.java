@@ -1,6 +1,7 @@
 package io.nonet.trial.internal.traffic;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.jobs.internal.relay.Target;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.Cluster;
@@ -25,6 +26,7 @@ import java.util.stream.IntStream;
 /** Finds the addresses of the healthy instances of the jobs' services, to which the test requests go. */
 final class Targets {
     private final Cluster cluster;
+private final Machines machines;
     private final TrialJobs jobs;
     private final Map<String, Long> disturbed;
     private final Consumer<Runnable> closers;
@@ -42,12 +44,12 @@ final class Targets {
      * @param disturbed the nodes that the current disturbance aims at, each with the moment of its latest hit
      * @param closers gets what must be stopped at the end
      */
-    Targets(Cluster cluster, TrialJobs jobs, Map<String, Long> disturbed, Consumer<Runnable> closers) {
-        this.cluster = cluster;
+    Targets(Cluster cluster, Machines machines, TrialJobs jobs, Map<String, Long> disturbed, Consumer<Runnable> closers) {
+        this.cluster = cluster; this.machines = machines;
         this.jobs = jobs;
         this.disturbed = disturbed;
         this.closers = closers;
-        this.nodeAddresses = RunningCluster.of(cluster).machines().all().stream().map(Machine::address).collect(Collectors.toSet());
+        this.nodeAddresses = machines.all().stream().map(Machine::address).collect(Collectors.toSet());
     }
 
     /** The instances that get a probe, whenever it is asked. */
@@ -139,7 +141,7 @@ final class Targets {
                         nomadOf(lookup.service()),
                         name,
                         instance -> checked.stream().anyMatch(service -> service.hasId(instance.id())))
-                : new ConsulDiscovery(cluster, name, disturbed);
+                : new ConsulDiscovery(cluster, machines, name, disturbed);
         closers.accept(discovery::close);
         return discovery;
     }

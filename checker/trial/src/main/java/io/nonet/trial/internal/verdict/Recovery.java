@@ -36,7 +36,7 @@ public final class Recovery {
 
     /** The groups that are advised a second instance, if the jobs are back. */
     public static List<Group> advisedASecond(RoundRecord round) {
-        List<JobFacts> jobs = areServing(round) ? new RoundFacts(round).jobs() : List.of();
+        List<JobFacts> jobs = areServing(round) ? JobFacts.jobs(new RoundFacts(round)) : List.of();
         return jobs.stream().flatMap(Rules::advisedASecond).toList();
     }
 

@@ -6,7 +6,7 @@ import static io.nonet.trial.internal.round.TestingDisks.replaced;
 import static io.nonet.trial.internal.round.TestingDisks.volume;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.Advice;
 import io.nonet.trial.internal.facts.DataLoss;
 import io.nonet.trial.internal.round.Disk.Place;
 import io.nonet.trial.internal.round.DiskRecord;

@@ -7,9 +7,9 @@ import static io.nonet.trial.internal.round.TestingDisks.volume;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.nonet.observe.Observation.JobTried.Finding;
-import io.nonet.trial.internal.facts.DataLoss.Fate;
-import io.nonet.trial.internal.facts.DataLoss.Outcome;
+import io.nonet.observe.Finding;
+import io.nonet.trial.internal.facts.FileFate;
+import io.nonet.trial.internal.facts.FileOutcome;
 import io.nonet.trial.internal.round.Disk;
 import io.nonet.trial.internal.round.Disk.File;
 import io.nonet.trial.internal.round.Disk.Place;
@@ -65,13 +65,13 @@ class DataLossTest {
             OTHER,     /tmp/hsperfdata_app/1,   MAPPED BINARY,  1,  2,  3,
             """)
     void tellsDataFromOtherFiles(
-            Place place, String path, String signs, String atStart, String before, String after, Fate fate) {
+            Place place, String path, String signs, String atStart, String before, String after, FileFate fate) {
         DataLoss loss = DataLoss.of(replaced(
                 with("old", place, path, atStart, ""),
                 with("old", place, path, before, signs),
                 with("new", place, path, after, "")));
 
-        assertThat(loss.outcomes().stream().map(Outcome::fate))
+        assertThat(loss.outcomes().stream().map(FileOutcome::fate))
                 .isEqualTo(Stream.ofNullable(fate).toList());
     }
 
@@ -101,7 +101,7 @@ class DataLossTest {
             /app/__pycache__, 30, false, NO_DATA
             /tmp/uploads,    3,  true,  NO_DATA
             """)
-    void filesThatRequestsLeaveCountWhereverTheyLie(String folder, int files, boolean getsWrites, Fate fate) {
+    void filesThatRequestsLeaveCountWhereverTheyLie(String folder, int files, boolean getsWrites, FileFate fate) {
         String[] pile = IntStream.range(0, files)
                 .mapToObj(i -> folder + "/" + i + " a" + i)
                 .toArray(String[]::new);
@@ -109,7 +109,7 @@ class DataLossTest {
 
         assertThat(DataLoss.of(disks, file -> false, getsWrites).outcomes())
                 .hasSize(files)
-                .map(Outcome::fate)
+                .map(FileOutcome::fate)
                 .containsOnly(fate);
     }
 
@@ -158,7 +158,7 @@ class DataLossTest {
 
     @ParameterizedTest
     @CsvSource({"/mq/node@old/wal, /mq/node@new/wal, NAMED_AFTER_HOST", "/mq/17/wal, /mq/42/wal, NOT_USED"})
-    void aNewDatabaseBesideTheOldOneFailsThoughTheSettingsWereRead(String old, String fresh, Fate fate) {
+    void aNewDatabaseBesideTheOldOneFailsThoughTheSettingsWereRead(String old, String fresh, FileFate fate) {
         DiskRecord loss = replaced(
                 volume("old", old + " ab OPEN BINARY", "/mq/cookie c"),
                 volume("new", old + " ab INHERITED", fresh + " x OPEN BINARY", "/mq/cookie c INHERITED READ"));

@@ -8,7 +8,7 @@ import io.nonet.client.nomad.Allocation;
 import io.nonet.jobs.testing.TestingJob;
 import io.nonet.support.internal.Resources;
 import io.nonet.trial.internal.facts.DataLoss;
-import io.nonet.trial.internal.facts.DataLoss.Fate;
+import io.nonet.trial.internal.facts.FileFate;
 import io.nonet.trial.internal.round.Disk;
 import io.nonet.trial.internal.round.Disk.Sign;
 import io.nonet.trial.internal.round.DiskRecord;
@@ -74,7 +74,7 @@ class DiskReaderTest {
         DataLoss pushedOut = lossAfterRestart(empty, before);
         Files.delete(folder.resolve("m0"));
 
-        assertThat(pushedOut.files(Fate.SHRUNK, Fate.NOT_USED)).isEmpty();
+        assertThat(pushedOut.files(FileFate.SHRUNK, FileFate.NOT_USED)).isEmpty();
         assertThat(pushedOut.unseen()).containsOnlyKeys(folder.toString());
         assertThat(pushedOut.withData()).isEmpty();
         assertThat(lossAfterRestart(empty, before).outcomes())

@@ -2,7 +2,7 @@ package io.nonet.trial.internal.round;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Finding;
 import io.nonet.scenarios.workload.Answered;
 import java.time.Duration;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.nonet.client.nomad.TaskState;
 import io.nonet.client.nomad.TaskState.Event;
 import io.nonet.jobs.testing.TestingJob;
 import io.nonet.observe.Observation.JobTried;
-import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Finding;
 import io.nonet.scenarios.workload.Answered;
 import io.nonet.jobs.internal.prepare.Substitutes;
 import io.nonet.trial.internal.round.RoundRecord.Traffic;

@@ -4,7 +4,7 @@ import static io.nonet.trial.internal.round.TestingRound.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.nomad.Allocation;
-import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Finding;
 import io.nonet.observe.Verdict;
 import io.nonet.trial.internal.round.ExampleRound;
 import io.nonet.trial.internal.round.Group;

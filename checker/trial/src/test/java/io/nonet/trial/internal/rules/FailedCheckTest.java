@@ -2,7 +2,7 @@ package io.nonet.trial.internal.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Finding;
 import io.nonet.trial.internal.round.ExampleRound;
 import io.nonet.trial.internal.round.Kind;
 import java.util.List;

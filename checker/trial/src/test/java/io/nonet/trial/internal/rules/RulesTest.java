@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.rules;
 
+import io.nonet.trial.internal.facts.JobFacts;
 import static io.nonet.trial.internal.round.ExampleRound.WEB;
 import static io.nonet.trial.internal.round.TestingDisks.container;
 import static io.nonet.trial.internal.round.TestingDisks.replaced;
@@ -9,7 +10,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.nonet.jobs.internal.mistakes.LostBehaviour;
 import io.nonet.observe.Observation.JobTried;
-import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Finding;
 import io.nonet.observe.Verdict;
 import io.nonet.reports.model.internal.ProblemWords;
 import io.nonet.trial.internal.facts.RoundFacts;
@@ -520,7 +521,7 @@ class RulesTest {
     private static Report check(Class<?> rule, boolean fires) {
         assertThat(EXAMPLES.get(rule)).as("an example for %s", rule).isNotNull();
         return Rules.check(
-                new RoundFacts(EXAMPLES.get(rule).apply(fires).record()).jobs().get(0));
+                JobFacts.jobs(new RoundFacts(EXAMPLES.get(rule).apply(fires).record())).get(0));
     }
 
     private static ExampleRound calm() {

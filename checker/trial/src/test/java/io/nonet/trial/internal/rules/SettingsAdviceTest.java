@@ -1,17 +1,17 @@
 package io.nonet.trial.internal.rules;
 
+import io.nonet.trial.internal.disturb.DisturbanceActions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.nomad.JobSpec;
-import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.Advice;
 import io.nonet.scenarios.trial.Balancer;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.ServiceRequest;
 import io.nonet.trial.internal.advice.ReleaseAdvice;
-import io.nonet.trial.internal.disturb.DisturbanceAction;
 import io.nonet.trial.internal.facts.Symptom;
 import io.nonet.trial.internal.facts.Symptoms;
 import io.nonet.trial.internal.round.BadRelease;
@@ -342,7 +342,7 @@ class SettingsAdviceTest {
     }
 
     private static Impact impact(Disturbance disturbance) {
-        return DisturbanceAction.of(disturbance).impact();
+        return DisturbanceActions.of(disturbance).impact();
     }
 
     private static List<Advice> of(Seen symptoms, JobSpec job, String nomad) {

@@ -6,7 +6,7 @@ import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.TaskState;
 import io.nonet.client.nomad.TaskState.Event;
 import io.nonet.jobs.testing.TestingJob;
-import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Finding;
 import io.nonet.trial.internal.facts.TaskEvents;
 import io.nonet.trial.internal.facts.TaskFacts;
 import io.nonet.trial.internal.round.Group;

@@ -1,12 +1,11 @@
 package io.nonet.trial.internal.run;
 
-import io.nonet.cluster.internal.RunningCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.nonet.client.UnexpectedAnswerException;
-import io.nonet.cluster.Cluster;
 import io.nonet.jobs.testing.TestingCluster;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Verdict;
@@ -35,7 +34,7 @@ class IncompleteAnswersTest {
     private Path folder;
 
     private TestingCluster agents;
-    private Cluster cluster;
+    private RunningCluster cluster;
 
     @BeforeEach
     void start() {
@@ -62,13 +61,13 @@ class IncompleteAnswersTest {
 
     @Test
     void endsTheWaitForReadiness() {
-        String leader = RunningCluster.of(cluster).machines().all().get(0).address();
+        String leader = cluster.machines().all().get(0).address();
         agents.answers("/v1/status/leader", "\"" + leader + ":1\"")
                 .answers("/v1/operator/autopilot/health", "{\"Healthy\": true, \"Servers\": []}");
 
         assertNames(
                 "Nomad 1.6.3 without the field FailureTolerance,",
-                () -> RunningCluster.of(cluster).readiness().check().await(LIMIT));
+                () -> cluster.readiness().check().await(LIMIT));
     }
 
     @Test
@@ -77,14 +76,14 @@ class IncompleteAnswersTest {
 
         assertNames(
                 "Consul 1.14.3 without the field Status,",
-                () -> RunningCluster.of(cluster).readiness().check().recover(LIMIT));
+                () -> cluster.readiness().check().recover(LIMIT));
     }
 
     @Test
     void anAgentThatGivesItCountsAsAnswering() {
         agents.answers("/v1/agent/self", "{}");
 
-        assertThat(RunningCluster.of(cluster).systems().nomad()
+        assertThat(cluster.systems().nomad()
                         .answers(cluster.topology().nomadServers().get(0)))
                 .isTrue();
     }
@@ -94,8 +93,8 @@ class IncompleteAnswersTest {
         assertNames(NO_NAME, this::hasNamespaces);
         assertNames(NO_NAME, this::hasNamespaces);
 
-        assertThat(RunningCluster.of(cluster).clients().incompleteAnswerSince(0)).isPresent();
-        assertThat(RunningCluster.of(cluster).clients()
+        assertThat(cluster.clients().incompleteAnswerSince(0)).isPresent();
+        assertThat(cluster.clients()
                         .incompleteAnswerSince(cluster.timeline().nanos()))
                 .isEmpty();
         assertThat(cluster.timeline().snapshot().values(Step.class))

@@ -129,7 +129,7 @@ class SafetyViolationsTest {
                 agents.cluster().topology(),
                 () -> refused,
                 true,
-                result -> result);
+                result -> result, ClusterTrial::runBaseline);
         log.add(ROUND, List.of(verdicts), any -> "none");
         return log.results();
     }

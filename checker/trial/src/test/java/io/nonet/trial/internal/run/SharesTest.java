@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.run;
 
+import io.nonet.trial.internal.disturb.NodeNeeds;
 import io.nonet.jobs.internal.model.JobReader;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -34,7 +35,7 @@ class SharesTest {
         assertThat(divided)
                 .allSatisfy(share -> assertThat(share)
                         .isSorted()
-                        .allMatch(one -> one.lackIn(SmallestTopology.smallest(NINE, job(3, "docker", 100), share))
+                        .allMatch(one -> NodeNeeds.lackIn(one, SmallestTopology.smallest(NINE, job(3, "docker", 100), share))
                                 .isEmpty()));
     }
 

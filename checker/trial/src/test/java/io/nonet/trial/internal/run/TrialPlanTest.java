@@ -1,10 +1,10 @@
 package io.nonet.trial.internal.run;
 
+import io.nonet.trial.internal.disturb.DisturbanceActions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.topology.Topology;
-import io.nonet.trial.internal.disturb.DisturbanceAction;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.TestingGroups;
 import java.util.List;
@@ -109,7 +109,7 @@ class TrialPlanTest {
     @Test
     void thoseThatShortenTimersComeLast() {
         assertThat(Disturbance.chosen("all").stream()
-                        .map(one -> DisturbanceAction.of(one).needsShortTimers())
+                        .map(one -> DisturbanceActions.of(one).needsShortTimers())
                         .toList())
                 .isSorted();
     }

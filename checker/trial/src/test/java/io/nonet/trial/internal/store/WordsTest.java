@@ -24,13 +24,13 @@ class WordsTest {
 
     @Test
     void readsVariablesWithCommentsAndQuotes() {
-        assertThat(Words.variables("# A=no\nA=1\nexport B = \"x # y\" # why\r\nC=a#b # why\nA=2\nnonsense"))
+        assertThat(TaskVariables.variables("# A=no\nA=1\nexport B = \"x # y\" # why\r\nC=a#b # why\nA=2\nnonsense"))
                 .isEqualTo(Map.of("A", "2", "B", "x # y", "C", "a#b"));
     }
 
     @Test
     void leavesWhatNomadDoesNotKnow() {
-        assertThat(Words.interpolated("${A} ${B} $A", Map.of("A", "$1\\"))).isEqualTo("$1\\ ${B} $A");
+        assertThat(TaskVariables.interpolated("${A} ${B} $A", Map.of("A", "$1\\"))).isEqualTo("$1\\ ${B} $A");
     }
 
     @Test
@@ -41,8 +41,8 @@ class WordsTest {
             String escaped = '"' + word.replaceAll("[\"\\\\$]", "\\\\$0") + '"';
 
             assertThat(Words.ofShell(single + " " + escaped, TASK)).containsExactly(word, word);
-            assertThat(Words.ofSetting("requirepass " + escaped)).containsExactly("requirepass", word);
-            assertThat(Words.variables("A=" + escaped)).isEqualTo(Map.of("A", word));
+            assertThat(TaskVariables.ofSetting("requirepass " + escaped)).containsExactly("requirepass", word);
+            assertThat(TaskVariables.variables("A=" + escaped)).isEqualTo(Map.of("A", word));
         }
     }
 
@@ -52,8 +52,8 @@ class WordsTest {
             String text = text(CHARACTERS + "\n");
 
             assertThat(Words.ofShell(text, TASK)).hasSizeLessThanOrEqualTo(text.length());
-            assertThat(Words.ofSetting(text)).hasSizeLessThanOrEqualTo(text.length());
-            assertThat(Words.variables("A=" + text + "\nLAST=1")).containsEntry("LAST", "1");
+            assertThat(TaskVariables.ofSetting(text)).hasSizeLessThanOrEqualTo(text.length());
+            assertThat(TaskVariables.variables("A=" + text + "\nLAST=1")).containsEntry("LAST", "1");
         }
     }
 

@@ -1,5 +1,7 @@
 package io.nonet.trial.internal.traffic;
 
+import io.nonet.jobs.internal.relay.Target;
+import io.nonet.jobs.internal.relay.Forwarder;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.jobs.testing.TestingJob;
 import io.nonet.observe.Observation.JobTried;
-import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Finding;
 import io.nonet.observe.Verdict;
 import io.nonet.scenarios.workload.Answered;
 import io.nonet.trial.internal.round.Disk;

@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.verdict;
 
+import io.nonet.observe.Location;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -96,7 +97,7 @@ class PinnedVerdictsTest {
                 .collect(Collectors.joining());
     }
 
-    private static String place(Optional<JobTried.Location> location) {
+    private static String place(Optional<Location> location) {
         return part("at", location.map(at -> Path.of(at.file()).getFileName() + ":" + at.line()));
     }
 

@@ -7,7 +7,7 @@ import io.nonet.client.nomad.Allocation;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.testing.TestingJob;
 import io.nonet.observe.Observation.JobTried;
-import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Finding;
 import io.nonet.observe.Observation.RoundRecorded;
 import io.nonet.observe.Redaction;
 import io.nonet.observe.Verdict;

@@ -1,0 +1,18 @@
+package io.nonet.pipeline.internal.repository;
+
+import java.util.Map;
+import java.nio.file.Path;
+import io.nonet.trial.internal.git.Git;
+/** Finds the root of a Git repository. */
+public final class GitFolder {
+    private GitFolder() {}
+
+    /** The root of the Git repository that a folder is in; the folder itself if there is none. */
+    public static Path root(Path folder) {
+        return folder.resolve(new Git(folder, Map.of())
+                        .run("rev-parse", "--show-cdup")
+                        .line()
+                        .orElse(""))
+                .normalize();
+    }
+}

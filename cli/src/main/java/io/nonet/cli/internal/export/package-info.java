@@ -1,5 +1,0 @@
-/** Turns the record of a kept cluster into a replay, and writes that as a shell script or as a JUnit test. */
-@NullMarked
-package io.nonet.cli.internal.export;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Finds a cluster on which jobs can be placed as they are. */
-@NullMarked
-package io.nonet.jobs.internal.fit;
-
-import org.jspecify.annotations.NullMarked;
