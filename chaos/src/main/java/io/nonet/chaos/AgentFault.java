@@ -8,7 +8,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** A fault of one service on a node, usually an agent. It ends if the node's machine is powered off. */
-public sealed interface AgentFault extends NodeFault permits CpuStarvationFault, DiskFault, FullClientDisk, OpenFilesFault, ProcessFault, SealFault {
+public sealed interface AgentFault extends NodeFault
+        permits CpuStarvationFault, DiskFault, FullClientDisk, OpenFilesFault, ProcessFault, SealFault {
 
     Service service();
 

@@ -1,8 +1,8 @@
 package io.nonet.chaos;
 
-import io.nonet.support.internal.Implementations;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Endpoint;
+import io.nonet.support.internal.Implementations;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
@@ -23,13 +23,15 @@ import java.util.List;
  * <p>Faults may overlap; healing one leaves the others in place. Several processes may inject faults into one cluster. Thread-safe. Do not implement this interface: it gains methods.
  */
 public interface Chaos {
-/** Faults for this cluster, which may have been launched by another process. */
-static Chaos on(Cluster cluster) { return Implementations.of(Factory.class, "nonet-chaos").on(cluster); }
+    /** Faults for this cluster, which may have been launched by another process. */
+    static Chaos on(Cluster cluster) {
+        return Implementations.of(Factory.class, "nonet-chaos").on(cluster);
+    }
 
-/** What {@link #on} finds as a service. */
-interface Factory { Chaos on(Cluster cluster); }
-
-
+    /** What {@link #on} finds as a service. */
+    interface Factory {
+        Chaos on(Cluster cluster);
+    }
 
     /**
      * Injects a fault. It is in place when this returns; {@link Injection#awaitEffect} verifies its effect. If the machines' kernel

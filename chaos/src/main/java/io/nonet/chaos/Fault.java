@@ -1,7 +1,7 @@
 package io.nonet.chaos;
 
-import io.nonet.chaos.link.LinkFault;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import io.nonet.chaos.link.LinkFault;
 import io.nonet.chaos.link.Way;
 import io.nonet.cluster.Service;
 import io.nonet.topology.Topology;
@@ -17,7 +17,6 @@ import java.util.stream.Collectors;
  * <p>Each type of fault is a record, which can be saved as JSON. {@code docs/internals/extending.md} says how to add one.
  */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
-
 public sealed interface Fault permits NetworkFault, NodeFault, ServiceFault, TaskPartition {
 
     /** The kind of fault, such as {@code partition} or {@code kill}. */
@@ -72,6 +71,8 @@ public sealed interface Fault permits NetworkFault, NodeFault, ServiceFault, Tas
         }
     }
 
-/** What it does to the links between agents; empty if it is no fault of the network. */
-default Optional<LinkFault> linkFault() { return Optional.empty(); }
+    /** What it does to the links between agents; empty if it is no fault of the network. */
+    default Optional<LinkFault> linkFault() {
+        return Optional.empty();
+    }
 }

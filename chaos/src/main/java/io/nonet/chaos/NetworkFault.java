@@ -1,6 +1,5 @@
 package io.nonet.chaos;
 
-import java.util.Optional;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
@@ -14,6 +13,7 @@ import io.nonet.topology.Topology;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -90,6 +90,8 @@ public record NetworkFault(LinkFault links) implements Fault {
         return new Footprint(pairs, links.effect().cuts(), needs, Set.of());
     }
 
-@Override
-public Optional<LinkFault> linkFault() { return Optional.of(links); }
+    @Override
+    public Optional<LinkFault> linkFault() {
+        return Optional.of(links);
+    }
 }

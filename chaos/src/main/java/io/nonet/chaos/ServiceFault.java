@@ -51,7 +51,6 @@ public record ServiceFault(String from, String to, Effect effect, boolean oneWay
     /** Stands for all callers. */
     public static final String ANYONE = "*";
 
-
     /** @throws TopologyException if a side has another form, or both are the same */
     public ServiceFault {
         requireNonNull(from, "from");
@@ -94,7 +93,7 @@ public record ServiceFault(String from, String to, Effect effect, boolean oneWay
     }
 
     /** The directions of the calls that it hits. */
-public List<Way> ways() {
+    public List<Way> ways() {
         Way way = new Way(from, to);
         return oneWay || !from.startsWith(SERVICE) ? List.of(way) : List.of(way, way.reversed());
     }

@@ -1,6 +1,5 @@
 package io.nonet.chaos;
 
-import java.util.Optional;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
@@ -13,6 +12,7 @@ import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A partition of nodes that also cuts their tasks off from each other. The packets of tasks are dropped, whatever happens to those of the
@@ -80,6 +80,8 @@ public record TaskPartition(LinkFault links) implements Fault {
         return ofAgents().footprint();
     }
 
-@Override
-public Optional<LinkFault> linkFault() { return Optional.of(links); }
+    @Override
+    public Optional<LinkFault> linkFault() {
+        return Optional.of(links);
+    }
 }

@@ -1,6 +1,5 @@
 package io.nonet.operator;
 
-import io.nonet.support.internal.Implementations;
 import io.nonet.chaos.Fault;
 import io.nonet.chaos.Healed;
 import io.nonet.chaos.Injections;
@@ -13,6 +12,7 @@ import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.NodeChanges;
 import io.nonet.cluster.Snapshots;
+import io.nonet.support.internal.Implementations;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
@@ -43,10 +43,14 @@ import java.util.Optional;
  */
 public interface Operator {
     /** The operator of a cluster, which another process may have launched. */
-static Operator on(Cluster cluster) { return Implementations.of(Factory.class, "nonet-chaos").on(cluster); }
+    static Operator on(Cluster cluster) {
+        return Implementations.of(Factory.class, "nonet-chaos").on(cluster);
+    }
 
-/** What {@link #on} finds as a service. */
-interface Factory { Operator on(Cluster cluster); }
+    /** What {@link #on} finds as a service. */
+    interface Factory {
+        Operator on(Cluster cluster);
+    }
 
     /** Gets the lines that a command prints. Warnings are on the cluster's timeline. */
     @FunctionalInterface

@@ -1,6 +1,5 @@
 package io.nonet.chaos;
 
-import io.nonet.chaos.internal.fault.FaultJson;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,6 +11,7 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
 import io.nonet.architecture.HouseRules;
+import io.nonet.chaos.internal.fault.FaultJson;
 import java.util.List;
 
 @AnalyzeClasses(

@@ -1,8 +1,8 @@
 package io.nonet.cli;
 
-import io.nonet.export.internal.ParserSource;
 import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cli.internal.command.Terminal;
+import io.nonet.export.internal.ParserSource;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Map;

@@ -1,14 +1,14 @@
 package io.nonet.cli;
 
-import io.nonet.cli.internal.command.CliContext;
-import java.util.function.Function;
 import io.nonet.cli.internal.command.CliCommand;
+import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.cli.internal.command.HumanText;
 import io.nonet.operator.internal.NodeWords;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import picocli.AutoComplete;
 import picocli.CommandLine;
@@ -25,8 +25,7 @@ import picocli.CommandLine.Parameters;
             "  ./nonet completion fish >~/.config/fish/completions/nonet.fish"
         })
 final class CompletionCommand extends CliCommand {
-private final Function<CliContext, CommandLine> parserOfAll;
-
+    private final Function<CliContext, CommandLine> parserOfAll;
 
     private static final String SEEN = "__fish_seen_subcommand_from ";
 
@@ -52,9 +51,11 @@ private final Function<CliContext, CommandLine> parserOfAll;
     @Parameters(paramLabel = "SHELL", description = "bash, zsh or fish.")
     private Kind shell = Kind.BASH;
 
-    CompletionCommand(Function<CliContext, CommandLine> parserOfAll) { this.parserOfAll = parserOfAll; }
+    CompletionCommand(Function<CliContext, CommandLine> parserOfAll) {
+        this.parserOfAll = parserOfAll;
+    }
 
-@Override
+    @Override
     public Integer call() {
         CommandLine all = parserOfAll.apply(context);
         if (shell == Kind.FISH) {

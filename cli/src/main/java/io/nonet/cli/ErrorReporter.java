@@ -1,10 +1,10 @@
 package io.nonet.cli;
 
-import io.nonet.junit.internal.FailureWords;
 import io.nonet.cli.internal.command.CliCommand;
 import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.cli.internal.command.Terminal;
 import io.nonet.cli.internal.settings.WrongSettingException;
+import io.nonet.junit.internal.FailureWords;
 import io.nonet.observe.files.internal.RunFileException;
 import io.nonet.support.internal.NearestWord;
 import java.io.IOException;

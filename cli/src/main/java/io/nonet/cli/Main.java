@@ -1,6 +1,5 @@
 package io.nonet.cli;
 
-import io.nonet.cli.internal.trial.StartedJobs;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cli.internal.command.CliCommand;
@@ -29,14 +28,13 @@ import io.nonet.cli.internal.operate.RotateCommand;
 import io.nonet.cli.internal.operate.SnapshotCommand;
 import io.nonet.cli.internal.operate.UpgradeCommand;
 import io.nonet.cli.internal.record.CommandRecorder;
+import io.nonet.cli.internal.selftest.SelftestCommand;
 import io.nonet.cli.internal.test.BugCommand;
-import io.nonet.histories.internal.command.JudgeCommand;
 import io.nonet.cli.internal.test.ReportCommand;
 import io.nonet.cli.internal.test.ScenarioCommand;
-import io.nonet.cli.internal.selftest.SelftestCommand;
-import io.nonet.histories.internal.command.TortureCommand;
 import io.nonet.cli.internal.trial.InitCommand;
 import io.nonet.cli.internal.trial.RehearseCommand;
+import io.nonet.cli.internal.trial.StartedJobs;
 import io.nonet.cli.internal.trial.TryCommand;
 import io.nonet.cli.internal.up.UpCommand;
 import io.nonet.cli.internal.use.EnvCommand;
@@ -49,6 +47,8 @@ import io.nonet.cli.internal.use.StatusCommand;
 import io.nonet.cli.internal.use.UiCommand;
 import io.nonet.cluster.Keep;
 import io.nonet.docker.internal.EngineChoice;
+import io.nonet.histories.internal.command.JudgeCommand;
+import io.nonet.histories.internal.command.TortureCommand;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Versions;
 import java.util.Arrays;
@@ -222,8 +222,13 @@ final class Main implements Callable<Integer> {
     private CommandLine parserOf(String name, CommandRecorder recorder) {
         CommandLine line = parserOf(
                 name,
-                command -> context.onConnect((found, cluster) ->
-                        recorder.connected(found, cluster, cluster.provisioner(), cluster.directory(), cluster.machines(), command.chosen().inputs())));
+                command -> context.onConnect((found, cluster) -> recorder.connected(
+                        found,
+                        cluster,
+                        cluster.provisioner(),
+                        cluster.directory(),
+                        cluster.machines(),
+                        command.chosen().inputs())));
         line.setExecutionStrategy(parsed -> executeAndCatchUp(name, parsed));
         return line.setExecutionExceptionHandler((failure, command, parsed) -> {
             recorder.failed(failure);
@@ -306,5 +311,7 @@ final class Main implements Callable<Integer> {
                 .setExecutionExceptionHandler(errors);
     }
 
-private static CommandLine parserIn(CliContext context) { return new Main(context, false).parserOfAll(); }
+    private static CommandLine parserIn(CliContext context) {
+        return new Main(context, false).parserOfAll();
+    }
 }

@@ -1,7 +1,5 @@
 package io.nonet.cli;
 
-import picocli.CommandLine;
-import java.util.function.Function;
 import io.nonet.cli.internal.command.CliCommand;
 import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cli.internal.command.ExitCode;
@@ -9,15 +7,17 @@ import io.nonet.cli.internal.command.Terminal;
 import io.nonet.cli.internal.launch.Launch;
 import io.nonet.cli.internal.use.ClusterStatus;
 import io.nonet.cluster.Keep;
+import io.nonet.cluster.internal.TemporaryFolder;
 import io.nonet.docker.internal.DockerProvisioner;
 import io.nonet.topology.Driver;
 import io.nonet.topology.Topology;
-import io.nonet.cluster.internal.TemporaryFolder;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.function.Function;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
 
@@ -32,15 +32,16 @@ import picocli.CommandLine.Help.Ansi;
         hidden = true,
         description = "Runs the other commands, to record their classes for the class archive.")
 final class WarmUpCommand extends CliCommand {
-private final Function<CliContext, CommandLine> parserOfAll;
-
+    private final Function<CliContext, CommandLine> parserOfAll;
 
     private static final Duration LIFETIME = Duration.ofMinutes(10);
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
-    WarmUpCommand(Function<CliContext, CommandLine> parserOfAll) { this.parserOfAll = parserOfAll; }
+    WarmUpCommand(Function<CliContext, CommandLine> parserOfAll) {
+        this.parserOfAll = parserOfAll;
+    }
 
-@Override
+    @Override
     public Integer call() {
         try {
             CommandLine all = parserOfAll.apply(context);

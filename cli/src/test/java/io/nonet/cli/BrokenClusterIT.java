@@ -1,6 +1,5 @@
 package io.nonet.cli;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -13,6 +12,7 @@ import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.docker.internal.DockerProvisioner;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -117,10 +117,17 @@ class BrokenClusterIT {
     void twoRunningServersHaveNoQuorumIfOneHasNoVote() {
         cluster.machines().of("node-2").services().killAndKeepDown(Service.CONSUL);
         await().atMost(LIMIT)
-                .until(() -> cluster.quorums().votes(cluster.systems().consul()).voters().size() == 2);
+                .until(() -> cluster.quorums()
+                                .votes(cluster.systems().consul())
+                                .voters()
+                                .size()
+                        == 2);
         nonet(ExitCode.OK, "kill node-1 machine");
         await().atMost(LIMIT)
-                .until(() -> cluster.quorums().votes(cluster.systems().consul()).lostQuorum().isPresent());
+                .until(() -> cluster.quorums()
+                        .votes(cluster.systems().consul())
+                        .lostQuorum()
+                        .isPresent());
         cluster.machines().of("node-2").services().start(Service.CONSUL);
         await().atMost(LIMIT)
                 .until(() ->

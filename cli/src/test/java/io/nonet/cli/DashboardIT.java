@@ -1,12 +1,12 @@
 package io.nonet.cli;
 
-import io.nonet.architecture.Checkout;
 import static io.nonet.cli.DashboardTab.NO_FAULTS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.nonet.architecture.Checkout;
 import io.nonet.cli.internal.command.ExitCode;
 import java.io.IOException;
 import java.net.ConnectException;

@@ -1,12 +1,12 @@
 package io.nonet.cli;
 
-import io.nonet.chaos.internal.schedule.FaultKind;
-import io.nonet.architecture.Checkout;
 import static io.nonet.cli.Manual.ROOT;
 import static io.nonet.cli.Manual.pages;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.architecture.Checkout;
+import io.nonet.chaos.internal.schedule.FaultKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

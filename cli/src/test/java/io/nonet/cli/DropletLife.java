@@ -1,9 +1,9 @@
 package io.nonet.cli;
 
-import io.nonet.architecture.Checkout;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.architecture.Checkout;
 import io.nonet.cli.internal.command.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;

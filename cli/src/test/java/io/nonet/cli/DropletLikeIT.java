@@ -1,8 +1,8 @@
 package io.nonet.cli;
 
-import io.nonet.architecture.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.architecture.Checkout;
 import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.digitalocean.fake.NeedsContainerDroplets;
 import java.nio.file.Path;
@@ -20,7 +20,8 @@ class DropletLikeIT {
             TestingCommands.Ended ended = cloud.nonet.run(
                     Duration.ofMinutes(15),
                     "scenario run batch --like '"
-                            + Checkout.path("cli/src/test/resources/agents/mill").toAbsolutePath()
+                            + Checkout.path("cli/src/test/resources/agents/mill")
+                                    .toAbsolutePath()
                             + "' --layout three --on digitalocean --region sgp1 --yes");
 
             assertThat(ended.exit()).as(ended.text()).isEqualTo(ExitCode.OK);

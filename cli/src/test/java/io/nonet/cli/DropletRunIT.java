@@ -1,8 +1,8 @@
 package io.nonet.cli;
 
-import io.nonet.architecture.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.architecture.Checkout;
 import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.digitalocean.fake.Distance;
 import io.nonet.digitalocean.fake.NeedsContainerDroplets;
@@ -22,9 +22,9 @@ class DropletRunIT {
     void nothingIsLeftAfterTheRunASignalOrAKill(@TempDir Path folder) throws Exception {
         try (TestingCloud cloud = new TestingCloud("run", folder)) {
             TestingCommands nonet = cloud.nonet;
-            String trial =
-                    "try " + Checkout.path("examples/own-job-test/shop.nomad.hcl").toAbsolutePath()
-                            + " --against none --layout single --on digitalocean --region sgp1 --yes";
+            String trial = "try "
+                    + Checkout.path("examples/own-job-test/shop.nomad.hcl").toAbsolutePath()
+                    + " --against none --layout single --on digitalocean --region sgp1 --yes";
 
             TestingCommands.Ended ended = nonet.run(LIMIT, trial);
             assertThat(ended.exit()).as(ended.text()).isEqualTo(ExitCode.OK);
@@ -68,7 +68,9 @@ class DropletRunIT {
                 new TestingCloud("far", folder, new Distance(Distance.FAR.roundTrip(), Duration.ofSeconds(60)))) {
             TestingCommands.Ended ended = cloud.nonet.run(
                     LIMIT.multipliedBy(2),
-                    "try " + Checkout.path("examples/own-job-test/shop.nomad.hcl").toAbsolutePath()
+                    "try "
+                            + Checkout.path("examples/own-job-test/shop.nomad.hcl")
+                                    .toAbsolutePath()
                             + " --against drained-client --layout three --on digitalocean --region sgp1 --yes");
 
             assertThat(ended.exit()).as(ended.text()).isEqualTo(ExitCode.OK);

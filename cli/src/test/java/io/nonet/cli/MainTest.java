@@ -1,11 +1,11 @@
 package io.nonet.cli;
 
-import io.nonet.cli.internal.use.HoldTunnelsCommand;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cli.internal.command.ExitCode;
+import io.nonet.cli.internal.use.HoldTunnelsCommand;
 import io.nonet.cluster.EnvironmentUnusableException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -389,10 +389,8 @@ class MainTest {
         assertThat(terminal.said()).contains("expected list or run");
     }
 
-
     @Test
     void mainClassIsRight() {
         assertThat(HoldTunnelsCommand.MAIN_CLASS).isEqualTo(Main.class.getName());
     }
-
 }

@@ -1,6 +1,5 @@
 package io.nonet.cli;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import static io.nonet.cli.ReleasedJson.requireKept;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
@@ -13,10 +12,6 @@ import io.nonet.chaos.Fault;
 import io.nonet.chaos.MachineFault;
 import io.nonet.chaos.NetworkFault;
 import io.nonet.chaos.ProcessFault;
-import io.nonet.histories.internal.history.Histories;
-import io.nonet.histories.internal.history.History;
-import io.nonet.histories.internal.history.Model;
-import io.nonet.histories.internal.history.Operation;
 import io.nonet.chaos.internal.schedule.Schedule;
 import io.nonet.chaos.internal.schedule.ScheduleFile;
 import io.nonet.chaos.link.Effect;
@@ -27,8 +22,13 @@ import io.nonet.cluster.internal.Lease;
 import io.nonet.cluster.internal.Owner;
 import io.nonet.cluster.internal.ProvisionedCluster;
 import io.nonet.cluster.internal.TopologyText;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cluster.testing.StandingCluster;
 import io.nonet.digitalocean.internal.DropletProvisioner;
+import io.nonet.histories.internal.history.Histories;
+import io.nonet.histories.internal.history.History;
+import io.nonet.histories.internal.history.Model;
+import io.nonet.histories.internal.history.Operation;
 import io.nonet.observe.internal.RecordedRun;
 import io.nonet.observe.internal.RunFile;
 import io.nonet.observe.internal.RunFileReader;
@@ -43,7 +43,6 @@ import io.nonet.topology.HostVolume;
 import io.nonet.topology.NodeGroup;
 import io.nonet.topology.Role;
 import io.nonet.topology.Subnet;
-import io.nonet.topology.Topology;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;
 import io.nonet.topology.file.TopologyFile;
@@ -279,8 +278,7 @@ class ReleasedFilesTest {
         Path own = cluster.directory().path();
         copy(ReleasedLines.FOLDER.resolve("cluster"), own);
 
-        assertThat(cluster.directory().read().operator().certificatePem())
-                .isEqualTo(released("cluster/operator.pem"));
+        assertThat(cluster.directory().read().operator().certificatePem()).isEqualTo(released("cluster/operator.pem"));
         assertThat(Chaos.on(cluster).active()).extracting(ActiveFault::fault).isEqualTo(FAULTS);
         assertThat(Chaos.on(cluster).active().get(0))
                 .isEqualTo(new ActiveFault(

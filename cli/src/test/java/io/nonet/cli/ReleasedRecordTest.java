@@ -1,9 +1,8 @@
 package io.nonet.cli;
 
-import io.nonet.cli.internal.record.Exporter;
-import io.nonet.topology.profiles.internal.AgentProfiles;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.cli.internal.record.Exporter;
 import io.nonet.cluster.internal.LaunchedTopology;
 import io.nonet.cluster.internal.TopologyText;
 import io.nonet.observe.internal.KeptRun;
@@ -11,6 +10,7 @@ import io.nonet.reports.ReportFormat;
 import io.nonet.reports.model.RunReader;
 import io.nonet.topology.Topology;
 import io.nonet.topology.file.TopologyFile;
+import io.nonet.topology.profiles.internal.AgentProfiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

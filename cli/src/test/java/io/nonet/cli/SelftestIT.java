@@ -1,10 +1,10 @@
 package io.nonet.cli;
 
-import io.nonet.chaos.internal.schedule.FaultKind;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.nonet.chaos.internal.schedule.FaultKind;
 import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.docker.internal.DockerProvisioner;

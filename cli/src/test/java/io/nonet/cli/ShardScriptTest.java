@@ -20,8 +20,8 @@ class ShardScriptTest {
     @BeforeEach
     void makeARepository(@TempDir Path folder) throws Exception {
         scripts = new ScriptFolder(folder);
-        for (String own :
-                List.of("dev/cluster-tests/shard", "dev/cluster-tests/run", "dev/cluster-tests/outcomes", "images/host.sh")) {
+        for (String own : List.of(
+                "dev/cluster-tests/shard", "dev/cluster-tests/run", "dev/cluster-tests/outcomes", "images/host.sh")) {
             scripts.copy(own);
         }
         scripts.script("dev/cluster-tests/images", "#!/bin/sh\n");

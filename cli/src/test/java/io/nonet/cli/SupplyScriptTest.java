@@ -1,8 +1,8 @@
 package io.nonet.cli;
 
-import io.nonet.architecture.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.architecture.Checkout;
 import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.cluster.internal.Sha256;
 import java.io.IOException;

@@ -1,11 +1,11 @@
 package io.nonet.cli;
 
-import io.nonet.architecture.Checkout;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.nonet.architecture.Checkout;
 import io.nonet.cli.internal.command.ExitCode;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,12 +22,15 @@ class TryIT {
 
     @Test
     void gunicornSurvivesTheUsualDisturbances() throws Exception {
-        Process image = new ProcessBuilder(Checkout.path("scenarios/test-servers").toString(), "python")
+        Process image = new ProcessBuilder(
+                        Checkout.path("scenarios/test-servers").toString(), "python")
                 .redirectErrorStream(true)
                 .start();
         String built = new String(image.getInputStream().readAllBytes(), UTF_8);
         assertThat(image.waitFor()).as(built).isZero();
-        Files.copy(Checkout.path("checker/trial/src/test/resources/servers/gunicorn-sound.nomad"), folder.resolve("web.nomad"));
+        Files.copy(
+                Checkout.path("checker/trial/src/test/resources/servers/gunicorn-sound.nomad"),
+                folder.resolve("web.nomad"));
 
         TestingCommand command = TestingCommand.start(folder, "try", "web.nomad", "--json");
         command.requireExit(ExitCode.OK, Duration.ofMinutes(10));

@@ -1,10 +1,10 @@
 package io.nonet.cli;
 
-import io.nonet.architecture.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.nonet.architecture.Checkout;
 import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.observe.internal.Repair;
 import java.nio.file.Files;

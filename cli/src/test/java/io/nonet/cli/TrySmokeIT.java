@@ -1,10 +1,10 @@
 package io.nonet.cli;
 
-import io.nonet.architecture.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.nonet.architecture.Checkout;
 import io.nonet.cli.internal.command.ExitCode;
 import java.nio.file.Files;
 import java.nio.file.Path;

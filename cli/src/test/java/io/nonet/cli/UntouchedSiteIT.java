@@ -1,15 +1,15 @@
 package io.nonet.cli;
 
-import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.jobs.internal.running.TrafficSender;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.digitalocean.fake.NeedsContainerDroplets;
 import io.nonet.docker.internal.SideContainer;
+import io.nonet.jobs.internal.running.TrafficSender;
 import io.nonet.junit.NonetTest;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.RunningJob;
@@ -415,8 +415,14 @@ class UntouchedSiteIT {
         @Test
         void callsHostsOutside(RunningCluster cluster) {
             List<String> server = List.of("perl", "-e", TestingSite.SERVER, "0.0.0.0:" + TestingSite.PORT);
-            try (SideContainer neighbour =
-                    SideContainer.start(cluster, cluster.provisioner(), cluster.machines(), "neighbour", List.of(), server, TestingSite.PORT)) {
+            try (SideContainer neighbour = SideContainer.start(
+                    cluster,
+                    cluster.provisioner(),
+                    cluster.machines(),
+                    "neighbour",
+                    List.of(),
+                    server,
+                    TestingSite.PORT)) {
                 String script = "curl -m5 " + neighbour.networkName() + ":" + TestingSite.PORT + "; " + post();
                 RunningJob.run(
                                 cluster,
@@ -430,7 +436,8 @@ class UntouchedSiteIT {
         @Test
         void failsForAServiceOutside(RunningCluster cluster) {
             String[] site = production.endpoint().split(":", -1);
-            cluster.machines().all()
+            cluster.machines()
+                    .all()
                     .get(0)
                     .exec(
                             LIMIT,

@@ -2,10 +2,10 @@ package io.nonet.cli;
 
 import io.nonet.jobs.internal.edit.NewerSetting;
 import io.nonet.topology.Agent;
+import io.nonet.topology.names.internal.VersionNumber;
 import io.nonet.topology.versions.internal.JobSetting;
 import io.nonet.topology.versions.internal.VersionFact;
 import io.nonet.topology.versions.internal.VersionFacts;
-import io.nonet.topology.names.internal.VersionNumber;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;

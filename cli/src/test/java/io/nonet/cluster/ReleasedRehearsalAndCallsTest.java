@@ -1,7 +1,5 @@
 package io.nonet.cluster;
 
-import io.nonet.cli.internal.record.Exporter;
-import io.nonet.cluster.internal.running.RunningCluster;
 import static io.nonet.cli.ReleasedJson.requireKept;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,9 +9,11 @@ import io.nonet.chaos.Chaos;
 import io.nonet.chaos.ProcessFault;
 import io.nonet.cli.TestingJavac;
 import io.nonet.cli.TestingMachine;
+import io.nonet.cli.internal.record.Exporter;
 import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.LaunchedTopology;
 import io.nonet.cluster.internal.TopologyText;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cluster.testing.StandingCluster;
 import io.nonet.observe.internal.RunFile;
 import io.nonet.observe.internal.RunFileReader;
@@ -87,7 +87,8 @@ class ReleasedRehearsalAndCallsTest {
     @Test
     void everyRecordedCallBecomesJavaThatCompiles() throws IOException {
         Path file = folder.resolve("IncidentTest.java");
-        String test = Exporter.installed().test(RECORD.resolve("run.json"), file).text();
+        String test =
+                Exporter.installed().test(RECORD.resolve("run.json"), file).text();
 
         assertThat(test)
                 .containsSubsequence(
@@ -125,7 +126,9 @@ class ReleasedRehearsalAndCallsTest {
 
         assertThat(changed).isPositive();
         assertThat(Exporter.installed().test(record.resolve("run.json"), test).text())
-                .isEqualTo(Exporter.installed().test(RECORD.resolve("run.json"), test).text());
+                .isEqualTo(Exporter.installed()
+                        .test(RECORD.resolve("run.json"), test)
+                        .text());
     }
 
     @Test
@@ -160,7 +163,8 @@ class ReleasedRehearsalAndCallsTest {
 
     @Test
     void readsAndRemovesTheFolderOfTheCluster() throws IOException {
-        RunningCluster cluster = StandingCluster.of(folder, node -> new TestingMachine(node, "10.83.7.10", 1000, false));
+        RunningCluster cluster =
+                StandingCluster.of(folder, node -> new TestingMachine(node, "10.83.7.10", 1000, false));
         ClusterDirectory directory = cluster.directory();
         Path sample = SAMPLES.resolve("cluster");
         try (Stream<Path> files = Files.walk(sample)) {

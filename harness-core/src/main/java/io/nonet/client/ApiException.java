@@ -60,6 +60,8 @@ public final class ApiException extends ClientException {
         return text.length() <= MESSAGE_LIMIT ? text : text.substring(0, MESSAGE_LIMIT) + "…";
     }
 
-@Override
-public String inOneWord() { return Integer.toString(status()); }
+    @Override
+    public String inOneWord() {
+        return Integer.toString(status());
+    }
 }

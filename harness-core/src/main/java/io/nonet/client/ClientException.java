@@ -20,7 +20,7 @@ public abstract sealed class ClientException extends RuntimeException
 
     /** For the record of a request: the answer's status, {@code timeout}, {@code refused} or {@code connection}. */
     public String inOneWord() {
-        
+
         if (getCause() instanceof InterruptedIOException) {
             return "timeout";
         }
@@ -28,7 +28,9 @@ public abstract sealed class ClientException extends RuntimeException
     }
 
     /** Whether the agent answered, but without {@linkplain UnexpectedAnswerException#missingFields fields} that Nonet needs. */
-public boolean isIncompleteAnswer() { return false; }
+    public boolean isIncompleteAnswer() {
+        return false;
+    }
 
     /** Throws this exception if it {@link #isIncompleteAnswer}. For code that passes over failed calls: asking again does not help then. */
     public final void throwIfIncompleteAnswer() {

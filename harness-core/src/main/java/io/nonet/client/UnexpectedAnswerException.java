@@ -43,6 +43,8 @@ public final class UnexpectedAnswerException extends ClientException implements 
         return isIncompleteAnswer() ? Verdict.INCONCLUSIVE : Verdict.FAILED;
     }
 
-@Override
-public boolean isIncompleteAnswer() { return missingFields.length > 0; }
+    @Override
+    public boolean isIncompleteAnswer() {
+        return missingFields.length > 0;
+    }
 }

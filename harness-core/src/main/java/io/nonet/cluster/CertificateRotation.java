@@ -2,7 +2,7 @@ package io.nonet.cluster;
 
 /** The choices of {@code Operator.rotateCertificates}. */
 public final class CertificateRotation {
-private CertificateRotation() {}
+    private CertificateRotation() {}
 
     /** How Nomad gets a new certificate. */
     public enum Nomad {

@@ -25,7 +25,11 @@ public final class NoAgreedLeaderException extends RuntimeException {
         answers.forEach((node, answer) ->
                 nodes.computeIfAbsent(answer, key -> new ArrayList<>()).add(node.name()));
         return nodes.entrySet().stream()
-                .map(entry -> "from " + (entry.getValue().size() > 3 ? entry.getValue().size() + " agents" : String.join(", ", entry.getValue())) + ": " + entry.getKey())
+                .map(entry -> "from "
+                        + (entry.getValue().size() > 3
+                                ? entry.getValue().size() + " agents"
+                                : String.join(", ", entry.getValue()))
+                        + ": " + entry.getKey())
                 .collect(Collectors.joining("; "));
     }
 }

@@ -1,14 +1,14 @@
 package io.nonet.junit;
 
-import io.nonet.cluster.internal.ClusterDirectory;
-import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.launch.ExistingClusters;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
+import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Owner;
 import io.nonet.cluster.internal.ProvisionedCluster;
 import io.nonet.cluster.internal.SoleUse;
+import io.nonet.cluster.internal.launch.ExistingClusters;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.junit.internal.ClusterRequest;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Timeline;

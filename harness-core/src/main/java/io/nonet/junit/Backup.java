@@ -1,21 +1,21 @@
 package io.nonet.junit;
 
-import io.nonet.junit.internal.FailureWords;
-import io.nonet.cluster.internal.snapshot.ClusterSnapshots;
-import io.nonet.cluster.internal.snapshot.VaultStorage;
-import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.cluster.internal.OwnServices;
 import io.nonet.client.ClientException;
 import io.nonet.client.consul.ConsulClient;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.internal.IgnoredFolder;
-import io.nonet.cluster.internal.reset.SchedulerReset;
+import io.nonet.cluster.internal.OwnServices;
 import io.nonet.cluster.internal.ShellWord;
 import io.nonet.cluster.internal.Waiting;
-import io.nonet.topology.versions.internal.VersionFacts;
+import io.nonet.cluster.internal.reset.SchedulerReset;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.cluster.internal.snapshot.ClusterSnapshots;
+import io.nonet.cluster.internal.snapshot.VaultStorage;
+import io.nonet.junit.internal.FailureWords;
 import io.nonet.topology.internal.VaultServer;
+import io.nonet.topology.versions.internal.VersionFacts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.ZoneOffset;
@@ -59,7 +59,8 @@ final class Backup {
                             "save the cluster's data in " + folder,
                             () -> ClusterSnapshots.on(cluster).save(folder));
             if (cluster.topology().vault()) {
-                new VaultStorage(cluster, cluster.machines(), cluster.procedure(), cluster.clusterVault(), folder).save();
+                new VaultStorage(cluster, cluster.machines(), cluster.procedure(), cluster.clusterVault(), folder)
+                        .save();
             }
         } catch (IOException
                 | ConditionTimeoutException

@@ -1,10 +1,10 @@
 package io.nonet.junit;
 
-import io.nonet.junit.internal.TestFailure;
-import io.nonet.junit.internal.FailureWords;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.Parallel;
+import io.nonet.junit.internal.FailureWords;
+import io.nonet.junit.internal.TestFailure;
 import io.nonet.topology.Topology;
 import io.nonet.topology.pki.internal.SecretsIssuer;
 import java.net.URL;
@@ -110,8 +110,9 @@ final class ClassPath {
         try {
             return work.get();
         } catch (RuntimeException | LinkageError e) {
-            Optional<Throwable> link =
-                    TestFailure.withCauses(e).filter(LinkageError.class::isInstance).findFirst();
+            Optional<Throwable> link = TestFailure.withCauses(e)
+                    .filter(LinkageError.class::isInstance)
+                    .findFirst();
             if (link.isPresent() && !(e instanceof EnvironmentUnusableException)) {
                 throw mismatch(link.get(), ClassPath.class.getClassLoader());
             }

@@ -1,20 +1,20 @@
 package io.nonet.junit;
 
-import io.nonet.cluster.internal.launch.ClusterLauncher;
-import io.nonet.cluster.internal.launch.LaunchListener;
-import io.nonet.cluster.internal.launch.LaunchRequest;
-import io.nonet.cluster.internal.launch.LaunchRequest.Purpose;
-import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.launch.ExistingClusters;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NotReadyException;
-import io.nonet.cluster.internal.running.Operations;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.Provisioner;
 import io.nonet.cluster.internal.ShutdownHook;
 import io.nonet.cluster.internal.Waiting;
+import io.nonet.cluster.internal.launch.ClusterLauncher;
+import io.nonet.cluster.internal.launch.ExistingClusters;
+import io.nonet.cluster.internal.launch.LaunchListener;
+import io.nonet.cluster.internal.launch.LaunchRequest;
+import io.nonet.cluster.internal.launch.LaunchRequest.Purpose;
+import io.nonet.cluster.internal.running.Operations;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.docker.internal.DockerProvisioner;
 import io.nonet.junit.internal.ClusterRequest;
 import io.nonet.observe.Observation;
@@ -74,7 +74,7 @@ final class ClusterPool implements AutoCloseable {
 
     private volatile boolean stopping;
     private @Nullable ExistingClusters clusters;
-private final Set<ClusterLauncher> launching = ConcurrentHashMap.newKeySet();
+    private final Set<ClusterLauncher> launching = ConcurrentHashMap.newKeySet();
     private @Nullable EnvironmentUnusableException connectionFailure;
 
     /**
@@ -239,51 +239,69 @@ private final Set<ClusterLauncher> launching = ConcurrentHashMap.newKeySet();
     }
 
     /** Launches a cluster with a unique name, and records the launch in the test's run. */
-private RunningCluster launch(ClusterRequest request, TestRun run) {
-Optional.ofNullable(unprepared.get(request.sharingKey())).ifPresent(failure -> { throw failure; });
-ClassPath.awaitCheckOfKeys();
-ClusterLauncher launcher = new ClusterLauncher(clusters());
-TestLaunch listener = new TestLaunch(run);
-launching.add(launcher);
-try {
-requireNotStopping();
-var wanted = new LaunchRequest(request.topology(), Purpose.TEST, LIFETIME, ClusterLauncher.DEFAULT_LIMIT);
-return ClassPath.explaining(() -> launcher.launch(wanted, listener, cluster -> { toRemove.add(cluster.name()); return cluster; }));
-} finally {
-launching.remove(launcher);
-}
-}
+    private RunningCluster launch(ClusterRequest request, TestRun run) {
+        Optional.ofNullable(unprepared.get(request.sharingKey())).ifPresent(failure -> {
+            throw failure;
+        });
+        ClassPath.awaitCheckOfKeys();
+        ClusterLauncher launcher = new ClusterLauncher(clusters());
+        TestLaunch listener = new TestLaunch(run);
+        launching.add(launcher);
+        try {
+            requireNotStopping();
+            var wanted = new LaunchRequest(request.topology(), Purpose.TEST, LIFETIME, ClusterLauncher.DEFAULT_LIMIT);
+            return ClassPath.explaining(() -> launcher.launch(wanted, listener, cluster -> {
+                toRemove.add(cluster.name());
+                return cluster;
+            }));
+        } finally {
+            launching.remove(launcher);
+        }
+    }
 
-/** Records a launch in the run of the test that waits for it. */
-private final class TestLaunch implements LaunchListener {
-private final TestRun run;
-private String name = "";
+    /** Records a launch in the run of the test that waits for it. */
+    private final class TestLaunch implements LaunchListener {
+        private final TestRun run;
+        private String name = "";
 
-TestLaunch(TestRun run) { this.run = run; }
+        TestLaunch(TestRun run) {
+            this.run = run;
+        }
 
-@Override
-public Run begin(Topology named) {
-name = named.name();
-LOG.info("Launching cluster {}: {}", name, named.nodes().stream().map(NodeSpec::name).collect(Collectors.joining(", ")));
-return new Run(run.folder().runId(), run.timeline());
-}
+        @Override
+        public Run begin(Topology named) {
+            name = named.name();
+            LOG.info(
+                    "Launching cluster {}: {}",
+                    name,
+                    named.nodes().stream().map(NodeSpec::name).collect(Collectors.joining(", ")));
+            return new Run(run.folder().runId(), run.timeline());
+        }
 
-@Override
-public void note(String line) { LOG.warn("{}", line); }
+        @Override
+        public void note(String line) {
+            LOG.warn("{}", line);
+        }
 
-@Override
-public void failed(RunningCluster cluster, RuntimeException cause) { run.failed(cluster, cause); }
+        @Override
+        public void failed(RunningCluster cluster, RuntimeException cause) {
+            run.failed(cluster, cause);
+        }
 
-@Override
-public boolean keep() { return run.keep(); }
+        @Override
+        public boolean keep() {
+            return run.keep();
+        }
 
-/** The pool tries again at its end to remove it, unless the user wants it. */
-@Override
-public void left() {
-toRemove.add(name);
-if (run.keep()) { keepRunning(name); }
-}
-}
+        /** The pool tries again at its end to remove it, unless the user wants it. */
+        @Override
+        public void left() {
+            toRemove.add(name);
+            if (run.keep()) {
+                keepRunning(name);
+            }
+        }
+    }
 
     /** Connects to a running cluster without recording anything. */
     private RunningCluster attach(String cluster) {
@@ -353,13 +371,14 @@ if (run.keep()) { keepRunning(name); }
     }
 
     /** Interrupts all launches, removes all clusters and ends all runs, because the process is being stopped. */
-private void stop() {
-stopping = true;
-Parallel.run(List.of(() -> Parallel.forEach(List.copyOf(launching), ClusterLauncher::interrupt), this::reportRuns));
-removeAll();
-attached.ifPresent(AttachedCluster::stop);
-runs.forEach(TestRun::recordInterrupt);
-}
+    private void stop() {
+        stopping = true;
+        Parallel.run(
+                List.of(() -> Parallel.forEach(List.copyOf(launching), ClusterLauncher::interrupt), this::reportRuns));
+        removeAll();
+        attached.ifPresent(AttachedCluster::stop);
+        runs.forEach(TestRun::recordInterrupt);
+    }
 
     /** Before the removal, which takes the logs with it, and which must not wait long for them. */
     private void reportRuns() {
@@ -446,7 +465,8 @@ runs.forEach(TestRun::recordInterrupt);
             try {
                 RunningCluster launched = launch(request, run);
                 // Closing the launch's own object would remove the cluster, so the test gets another.
-                Supplier<RunningCluster> attached = Parallel.begin(() -> clusters().attach(launched.name(), run.timeline()));
+                Supplier<RunningCluster> attached =
+                        Parallel.begin(() -> clusters().attach(launched.name(), run.timeline()));
                 atLaunch = Optional.of(LaunchState.of(launched, launched.machines()));
                 launchTime = run.timeline().since(start);
                 name = launched.name();
@@ -471,7 +491,7 @@ runs.forEach(TestRun::recordInterrupt);
                             "the cluster is replaced with a new one: " + cause.getMessage()));
             try {
                 RunningCluster cluster = clusters().attach(current, run.timeline());
-run.attachEvidence(cluster, cluster.directory(), cluster.machines(), cluster.systems());
+                run.attachEvidence(cluster, cluster.directory(), cluster.machines(), cluster.systems());
             } catch (EnvironmentUnusableException | MachineException e) {
                 LOG.warn("Cannot collect logs and state from cluster {}: {}", current, e.getMessage());
             }

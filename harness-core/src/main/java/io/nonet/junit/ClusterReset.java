@@ -1,10 +1,6 @@
 package io.nonet.junit;
 
-import io.nonet.cluster.internal.reset.NomadReset;
-import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.cluster.internal.reset.ConsulReset;
 import io.nonet.client.ClientException;
-import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NotReadyException;
@@ -13,6 +9,10 @@ import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.cluster.internal.egress.RefusedCalls;
+import io.nonet.cluster.internal.reset.ConsulReset;
+import io.nonet.cluster.internal.reset.NomadReset;
+import io.nonet.cluster.internal.running.AgentSystem;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.observe.Observation;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
@@ -108,8 +108,8 @@ final class ClusterReset {
                 RefusedCalls.forget(cluster, cluster.machines());
                 return true;
             });
-            List<String> changed =
-                    launch.map(state -> state.restoreData(cluster, cluster.machines())).orElse(List.of());
+            List<String> changed = launch.map(state -> state.restoreData(cluster, cluster.machines()))
+                    .orElse(List.of());
             var _ = forgotten.get();
             if (!changed.isEmpty()) {
                 return changed;
@@ -229,7 +229,9 @@ final class ClusterReset {
             Map<String, Set<String>> own =
                     launch.map(state -> state.listings().registrations()).orElse(Map.of());
             List<Supplier<List<String>>> removals = new ArrayList<>();
-            systems.forEach(system -> removals.add(() -> system.agent() == Agent.CONSUL ? new ConsulReset(cluster, cluster.exposures(), own).run() : NomadReset.run(cluster, cluster.directory(), cluster.systems())));
+            systems.forEach(system -> removals.add(() -> system.agent() == Agent.CONSUL
+                    ? new ConsulReset(cluster, cluster.exposures(), own).run()
+                    : NomadReset.run(cluster, cluster.directory(), cluster.systems())));
             if (killsTasks) {
                 removals.add(() -> TaskKill.run(cluster, cluster.machines()));
             }

@@ -1,14 +1,14 @@
 package io.nonet.junit;
 
-import io.nonet.cluster.internal.launch.ClusterLauncher;
-import io.nonet.junit.internal.NotPassed;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Keep;
 import io.nonet.cluster.internal.ClusterPlace;
 import io.nonet.cluster.internal.Provisioner;
 import io.nonet.cluster.internal.RunRecord;
+import io.nonet.cluster.internal.launch.ClusterLauncher;
 import io.nonet.docker.internal.DockerProvisioner;
 import io.nonet.junit.internal.ClusterRequest;
+import io.nonet.junit.internal.NotPassed;
 import io.nonet.observe.RunFolder;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.Verdict;

@@ -1,16 +1,16 @@
 package io.nonet.junit;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.ApiRequest;
 import io.nonet.client.ClientException;
 import io.nonet.client.HttpApi;
 import io.nonet.client.MutualTls;
 import io.nonet.client.RaftServer;
-import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.NoAgreedLeaderException;
 import io.nonet.cluster.internal.Access;
 import io.nonet.cluster.internal.Waiting;
+import io.nonet.cluster.internal.running.AgentSystem;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.observe.internal.Repair;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
@@ -86,8 +86,7 @@ final class FastVoterPromotion implements AutoCloseable {
         try {
             undo.values().forEach(ApiRequest::send);
         } catch (ClientException e) {
-            throw new StateNotRestoredException(
-                    cluster.name(), "could not be restored: " + e.getMessage(), e);
+            throw new StateNotRestoredException(cluster.name(), "could not be restored: " + e.getMessage(), e);
         }
     }
 }

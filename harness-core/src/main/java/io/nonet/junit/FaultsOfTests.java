@@ -1,8 +1,8 @@
 package io.nonet.junit;
 
-import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.cluster.internal.reset.FaultHealer;
 import io.nonet.cluster.internal.Waiting;
+import io.nonet.cluster.internal.reset.FaultHealer;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.observe.Timeline;
 import java.time.Duration;
 import java.util.List;

@@ -1,14 +1,14 @@
 package io.nonet.junit;
 
-import io.nonet.cluster.internal.Machines;
-import java.time.Duration;
 import io.nonet.client.ClientException;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.internal.NodeReset;
 import io.nonet.cluster.internal.Parallel;
-import io.nonet.cluster.internal.reset.VolumeReset;
 import io.nonet.cluster.internal.Waiting;
+import io.nonet.cluster.internal.reset.VolumeReset;
 import io.nonet.topology.Topology;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -24,10 +24,8 @@ record LaunchState(
     /** The readiness check writes it. */
     static final String READINESS_KEY = "nonet/ready";
 
-
     /** The slowest case: autopilot gives a removed server its vote back after it was healthy for 10 s, and may notice that 12 s late. */
     static final Duration RESET_LIMIT = Duration.ofMinutes(1);
-
 
     /** A busy host may cause an election at any time, so it tries again. */
     static LaunchState of(Cluster cluster, Machines machines) {

@@ -1,8 +1,5 @@
 package io.nonet.junit;
 
-import io.nonet.junit.internal.NotPassed;
-import io.nonet.junit.internal.SeenTests;
-import io.nonet.junit.internal.TestFailure;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.Cluster;
@@ -11,6 +8,9 @@ import io.nonet.cluster.internal.LateChecks;
 import io.nonet.cluster.internal.OperatingSystem;
 import io.nonet.cluster.internal.RunRecord;
 import io.nonet.junit.internal.ClusterRequest;
+import io.nonet.junit.internal.NotPassed;
+import io.nonet.junit.internal.SeenTests;
+import io.nonet.junit.internal.TestFailure;
 import io.nonet.topology.Topology;
 import io.nonet.topology.internal.LeftOutSettings;
 import java.time.Clock;

@@ -1,12 +1,12 @@
 package io.nonet.junit;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.client.consul.ConsulClient;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Keep;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.junit.internal.ClusterRequest;
 import io.nonet.junit.internal.Scenario;
 import io.nonet.observe.RunFolder;
@@ -98,16 +98,25 @@ public final class NonetExtension
                 ParameterResolver {
     /** The types of parameters that tests may have, and where their values come from. */
     private static final Map<Class<?>, Function<TestSession, Object>> PARAMETERS = Map.of(
-            Cluster.class, session -> session.run.cluster(),
-// For the scenarios, and Nonet's own tests.
-RunningCluster.class, session -> session.run.cluster(),
-            ConsulClient.class, session -> session.run.cluster().consul(),
-            NomadClient.class, session -> session.run.cluster().nomad(),
-            Story.class, session -> new Story(session.run.timeline()),
-            Timeline.class, session -> session.run.timeline(),
-            RunFolder.class, session -> session.run.folder(),
-            Topology.class, session -> session.run.cluster().topology(),
-            Random.class, session -> new Random(session.seed));
+            Cluster.class,
+            session -> session.run.cluster(),
+            // For the scenarios, and Nonet's own tests.
+            RunningCluster.class,
+            session -> session.run.cluster(),
+            ConsulClient.class,
+            session -> session.run.cluster().consul(),
+            NomadClient.class,
+            session -> session.run.cluster().nomad(),
+            Story.class,
+            session -> new Story(session.run.timeline()),
+            Timeline.class,
+            session -> session.run.timeline(),
+            RunFolder.class,
+            session -> session.run.folder(),
+            Topology.class,
+            session -> session.run.cluster().topology(),
+            Random.class,
+            session -> new Random(session.seed));
 
     private final TestSessions sessions;
 
@@ -168,7 +177,7 @@ RunningCluster.class, session -> session.run.cluster(),
 
     private void watchConnection(Invocation<Void> test, ExtensionContext context) throws Throwable {
         RunningCluster cluster = sessions.of(context).run.cluster();
-StallWatch stalls = new StallWatch(cluster, cluster.machines());
+        StallWatch stalls = new StallWatch(cluster, cluster.machines());
         try {
             test.proceed();
         } catch (Exception | AssertionError failure) {

@@ -1,14 +1,14 @@
 package io.nonet.junit;
 
-import java.util.List;
-import java.util.stream.Stream;
-import java.util.Objects;
-import java.nio.file.Path;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
 /** Finds the root of the user's project. */
 final class ProjectFolder {
     private static final List<String> BUILD_FILES = List.of("pom.xml", "settings.gradle", "settings.gradle.kts");
-
 
     private ProjectFolder() {}
 

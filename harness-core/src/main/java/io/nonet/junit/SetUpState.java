@@ -1,10 +1,10 @@
 package io.nonet.junit;
 
-import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.running.AgentSystem;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.observe.Timeline;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
@@ -89,7 +89,8 @@ final class SetUpState {
                 .toList();
         return Parallel.byItem(
                 nodes,
-                node -> cluster.machines().of(node)
+                node -> cluster.machines()
+                        .of(node)
                         .run(LIMIT, "cannot keep the set-up's configuration", List.of("sh", "-c", script, copy)));
     }
 }

@@ -1,13 +1,13 @@
 package io.nonet.junit;
 
-import io.nonet.cluster.internal.Machines;
-import io.nonet.junit.internal.TestFailure;
-import io.nonet.junit.internal.FailureWords;
 import io.nonet.client.ClientException;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.MachineException;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.internal.StalledConnectionError;
 import io.nonet.cluster.internal.TimingError;
+import io.nonet.junit.internal.FailureWords;
+import io.nonet.junit.internal.TestFailure;
 import io.nonet.junit.internal.VacuousScenarioError;
 import io.nonet.observe.Observation;
 import java.io.IOException;
@@ -18,11 +18,12 @@ import org.awaitility.core.ConditionTimeoutException;
 /** Decides whether a test's failure may be due to a stalled connection to the cluster, and so proves nothing. It watches from its creation on. */
 final class StallWatch {
     private final Cluster cluster;
-private final Machines machines;
+    private final Machines machines;
     private final Duration before;
 
     StallWatch(Cluster cluster, Machines machines) {
-        this.cluster = cluster; this.machines = machines;
+        this.cluster = cluster;
+        this.machines = machines;
         this.before = machines.totalTimeStalled();
     }
 

@@ -1,9 +1,9 @@
 package io.nonet.junit;
 
-import io.nonet.junit.internal.FailureWords;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.internal.TimingError;
+import io.nonet.junit.internal.FailureWords;
 import io.nonet.junit.internal.VacuousScenarioError;
 import io.nonet.observe.Bound;
 import io.nonet.observe.Observation.Check;

@@ -1,7 +1,7 @@
 package io.nonet.junit;
 
-import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.internal.Parallel;
 import java.time.Duration;
 import java.util.List;
@@ -30,8 +30,7 @@ final class TaskKill {
     static List<String> run(Cluster cluster, Machines machines) {
         return Parallel.byItem(
                         cluster.topology().nomadClients(),
-                        client -> machines.of(client)
-                                .run(LIMIT, "cannot end its tasks", List.of("sh", "-c", SCRIPT)))
+                        client -> machines.of(client).run(LIMIT, "cannot end its tasks", List.of("sh", "-c", SCRIPT)))
                 .entrySet()
                 .stream()
                 .filter(killed -> !killed.getValue().isBlank())

@@ -1,21 +1,21 @@
 package io.nonet.junit;
 
-import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.cluster.internal.running.AgentSystems;
-import io.nonet.cluster.internal.Machines;
-import io.nonet.cluster.internal.ClusterDirectory;
-import io.nonet.junit.internal.NotPassed;
-import io.nonet.junit.internal.TestFailure;
-import io.nonet.junit.internal.FailureWords;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.client.ClientException;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Keep;
-import io.nonet.cluster.internal.evidence.Evidence;
+import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.internal.RunRecord;
 import io.nonet.cluster.internal.ShutdownHook;
 import io.nonet.cluster.internal.egress.RefusedCalls;
+import io.nonet.cluster.internal.evidence.Evidence;
+import io.nonet.cluster.internal.running.AgentSystems;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.junit.internal.FailureWords;
+import io.nonet.junit.internal.NotPassed;
+import io.nonet.junit.internal.TestFailure;
 import io.nonet.observe.Judged;
 import io.nonet.observe.Observation.RunFinished;
 import io.nonet.observe.RunFolder;
@@ -125,7 +125,11 @@ final class TestRun {
             return;
         }
         try {
-            Evidence evidence = readEvidence(cluster(), cluster().directory(), cluster().machines(), cluster().systems());
+            Evidence evidence = readEvidence(
+                    cluster(),
+                    cluster().directory(),
+                    cluster().machines(),
+                    cluster().systems());
             if (atFailure == null) {
                 atFailure = evidence;
             }
@@ -138,9 +142,15 @@ final class TestRun {
         }
     }
 
-    private static Evidence readEvidence(Cluster cluster, ClusterDirectory directory, Machines machines, AgentSystems systems) {
+    private static Evidence readEvidence(
+            Cluster cluster, ClusterDirectory directory, Machines machines, AgentSystems systems) {
         RefusedCalls refused = RefusedCalls.read(cluster, machines);
-        return Evidence.of(cluster, directory, machines, systems, refused.isEmpty() ? List.of() : List.of(refused.words(cluster.topology())));
+        return Evidence.of(
+                cluster,
+                directory,
+                machines,
+                systems,
+                refused.isEmpty() ? List.of() : List.of(refused.words(cluster.topology())));
     }
 
     /** To follow a failure in the log; empty if the cluster was not read. */
@@ -248,7 +258,8 @@ final class TestRun {
     private void recordAgentLogs() {
         try {
             if (cluster != null && !isGivenBack && !ShutdownHook.isProcessEnding()) {
-                Evidence.recordAgentLogs(cluster(), cluster().provisioner(), cluster().machines());
+                Evidence.recordAgentLogs(
+                        cluster(), cluster().provisioner(), cluster().machines());
             }
         } catch (RuntimeException e) {
             // The run must still get its verdict, and the cluster must be given back.
@@ -260,14 +271,25 @@ final class TestRun {
     void saveEvidence() {
         if (cluster != null && !isGivenBack && keepPolicy != Keep.NEVER) {
             // A step, so that a command shows what it is waiting for.
-            new Story(timeline()).step("save the nodes' logs and state", () -> attachEvidence(cluster(), cluster().directory(), cluster().machines(), cluster().systems()));
+            new Story(timeline())
+                    .step(
+                            "save the nodes' logs and state",
+                            () -> attachEvidence(
+                                    cluster(),
+                                    cluster().directory(),
+                                    cluster().machines(),
+                                    cluster().systems()));
         }
     }
 
     /** Saves the logs for the last run on a cluster that has cost money, however it has ended. The logs go back to the cluster's launch. */
     void saveLastEvidence() {
         if (cluster != null && !hasEvidence) {
-            attachEvidence(cluster(), cluster().directory(), cluster().machines(), cluster().systems());
+            attachEvidence(
+                    cluster(),
+                    cluster().directory(),
+                    cluster().machines(),
+                    cluster().systems());
         }
     }
 

@@ -1,10 +1,10 @@
 package io.nonet.junit;
 
-import io.nonet.junit.internal.TestFailure;
-import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.LateChecks;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.junit.internal.Scenario;
+import io.nonet.junit.internal.TestFailure;
 import io.nonet.observe.Finding;
 import io.nonet.observe.Observation.Placed;
 import io.nonet.observe.internal.NoteType;

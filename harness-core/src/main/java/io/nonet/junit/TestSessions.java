@@ -1,8 +1,5 @@
 package io.nonet.junit;
 
-import java.util.Objects;
-import io.nonet.junit.internal.TestAnnotations;
-import io.nonet.junit.internal.TestFailure;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.EnvironmentUnusableException;
@@ -12,6 +9,8 @@ import io.nonet.cluster.internal.ShutdownHook;
 import io.nonet.junit.internal.ClusterRequest;
 import io.nonet.junit.internal.RunObserver;
 import io.nonet.junit.internal.Scenario;
+import io.nonet.junit.internal.TestAnnotations;
+import io.nonet.junit.internal.TestFailure;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
@@ -21,6 +20,7 @@ import java.time.Clock;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -211,8 +211,7 @@ final class TestSessions {
     private ClusterRequest request(ExtensionContext context, RunSettings settings) {
         Class<?> test = context.getRequiredTestClass();
         Optional<TestAnnotations.Asked> asked = TestAnnotations.installed().asked(test, classesAround(context));
-        ClusterRequest request =
-                asked.map(TestAnnotations.Asked::request).orElse(defaultRequest);
+        ClusterRequest request = asked.map(TestAnnotations.Asked::request).orElse(defaultRequest);
         Set<Agent> chosen = EnumSet.noneOf(Agent.class);
         asked.ifPresent(found -> chosen.addAll(found.chosen()));
         // The command nonet scenario run has applied its topology file and its options already.
@@ -237,10 +236,13 @@ final class TestSessions {
                                 .toList());
     }
 
-/** The test's class, and then the classes around it. */
-private static List<Class<?>> classesAround(ExtensionContext context) {
-return Stream.iterate(context, Objects::nonNull, inner -> inner.getParent().orElse(null)).<Class<?>>flatMap(around -> around.getTestClass().stream()).toList();
-}
+    /** The test's class, and then the classes around it. */
+    private static List<Class<?>> classesAround(ExtensionContext context) {
+        return Stream.iterate(
+                        context, Objects::nonNull, inner -> inner.getParent().orElse(null))
+                .<Class<?>>flatMap(around -> around.getTestClass().stream())
+                .toList();
+    }
 
     /** The context of a test's class. It need not be the parent: there may be a test template in between. */
     private static ExtensionContext classContext(ExtensionContext test) {

@@ -1,11 +1,11 @@
 package io.nonet.junit;
 
-import io.nonet.junit.internal.FailureWords;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.nonet.junit.internal.FailureWords;
 import io.nonet.junit.internal.VacuousScenarioError;
 import io.nonet.observe.Bound;
 import io.nonet.observe.Observation.Check;

@@ -3,8 +3,8 @@ package io.nonet.observe;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.nonet.observe.internal.RunFile;
 import io.nonet.observe.files.internal.RunFileException;
+import io.nonet.observe.internal.RunFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

@@ -1,10 +1,9 @@
 package io.nonet.reports;
 
+import io.nonet.observe.files.internal.RunFileException;
 import io.nonet.observe.internal.OutputFile;
 import io.nonet.observe.internal.OutputFormat;
-import io.nonet.observe.files.internal.RunFileException;
 import io.nonet.observe.internal.SummaryFile;
-import io.nonet.reports.model.internal.KnownRuns;
 import io.nonet.reports.internal.html.IndexView;
 import io.nonet.reports.internal.html.Page;
 import io.nonet.reports.internal.machine.JunitXml;
@@ -14,6 +13,7 @@ import io.nonet.reports.internal.machine.SummaryJson;
 import io.nonet.reports.internal.machine.UnreadableRun;
 import io.nonet.reports.model.RunReader;
 import io.nonet.reports.model.RunReport;
+import io.nonet.reports.model.internal.KnownRuns;
 import io.nonet.reports.model.internal.UnusableFolderException;
 import java.io.IOException;
 import java.nio.file.Files;

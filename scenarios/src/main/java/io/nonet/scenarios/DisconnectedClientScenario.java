@@ -1,11 +1,12 @@
 package io.nonet.scenarios;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.Injection;
 import io.nonet.chaos.NetworkFault;
 import io.nonet.client.nomad.Allocation;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.jobs.internal.steps.MachineProcess;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import io.nonet.junit.internal.Scenario;
@@ -14,7 +15,6 @@ import io.nonet.scenarios.internal.Replacement;
 import io.nonet.scenarios.internal.Safety;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.jobs.internal.steps.MachineProcess;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.versions.internal.VersionFacts;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package io.nonet.scenarios;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.NetworkFault;
@@ -11,6 +10,7 @@ import io.nonet.chaos.link.Scope.Services;
 import io.nonet.client.Member;
 import io.nonet.client.RaftServer;
 import io.nonet.cluster.internal.running.AgentSystem;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import io.nonet.junit.internal.Scenario;

@@ -1,8 +1,8 @@
 package io.nonet.scenarios;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.chaos.Injection;
 import io.nonet.chaos.ProcessFault.Action;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.junit.Needs;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;

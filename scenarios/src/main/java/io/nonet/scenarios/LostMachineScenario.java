@@ -1,16 +1,17 @@
 package io.nonet.scenarios;
 
-import io.nonet.jobs.internal.running.JobWaits;
-import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.Injection;
 import io.nonet.chaos.MachineFault;
 import io.nonet.client.nomad.Allocation;
-import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.internal.AgentTimers;
 import io.nonet.cluster.internal.KnownDifference;
 import io.nonet.cluster.internal.TimingError;
+import io.nonet.cluster.internal.running.AgentSystem;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.jobs.internal.running.JobWaits;
+import io.nonet.jobs.internal.steps.MachineProcess;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import io.nonet.junit.internal.Scenario;
@@ -21,7 +22,6 @@ import io.nonet.scenarios.internal.Safety;
 import io.nonet.scenarios.internal.WriteTraffic;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.jobs.internal.steps.MachineProcess;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;

@@ -1,21 +1,21 @@
 package io.nonet.scenarios;
 
-import io.nonet.scenarios.internal.BatchWork;
-import io.nonet.scenarios.internal.DrainWatch;
-import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.jobs.internal.running.TrafficSender;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.DrainSpec;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.internal.TimingError;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.jobs.internal.running.TrafficSender;
+import io.nonet.jobs.internal.steps.WorkloadSteps;
 import io.nonet.junit.Needs;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import io.nonet.junit.internal.Scenario;
+import io.nonet.scenarios.internal.BatchWork;
+import io.nonet.scenarios.internal.DrainWatch;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.jobs.internal.steps.WorkloadSteps;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.versions.internal.VersionFacts;
 import java.time.Duration;

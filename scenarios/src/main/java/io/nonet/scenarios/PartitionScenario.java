@@ -1,10 +1,10 @@
 package io.nonet.scenarios;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.chaos.Injection;
 import io.nonet.chaos.NetworkFault;
 import io.nonet.chaos.link.Effect;
 import io.nonet.chaos.link.Scope;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.junit.Needs;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;

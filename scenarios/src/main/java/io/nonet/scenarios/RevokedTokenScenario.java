@@ -1,8 +1,5 @@
 package io.nonet.scenarios;
 
-import io.nonet.jobs.internal.running.TrafficSender;
-import io.nonet.jobs.internal.running.JobWaits;
-import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,6 +10,10 @@ import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.jobs.internal.running.JobWaits;
+import io.nonet.jobs.internal.running.TrafficSender;
+import io.nonet.jobs.internal.steps.WorkloadSteps;
 import io.nonet.junit.Needs;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
@@ -20,7 +21,6 @@ import io.nonet.junit.internal.Scenario;
 import io.nonet.scenarios.internal.Safety;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.jobs.internal.steps.WorkloadSteps;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.internal.TokenNames;
@@ -107,7 +107,8 @@ record RevokedTokenScenario(RunningCluster cluster, Story story) implements Clus
                     "their clients log that Consul refuses them",
                     await("a refusal in the log", FORGOTTEN),
                     () -> assertThat(clients())
-                            .anyMatch(client -> cluster.machines().of(client)
+                            .anyMatch(client -> cluster.machines()
+                                    .of(client)
                                     .log(Service.NOMAD, 50)
                                     .contains("ACL not found")));
             check(
@@ -151,7 +152,8 @@ record RevokedTokenScenario(RunningCluster cluster, Story story) implements Clus
                 String probe =
                         "curl -s -o /dev/null -w '%{http_code}' --header @/etc/nonet/consul-token-header --cacert $CONSUL_CACERT"
                                 + " --cert $CONSUL_CLIENT_CERT --key $CONSUL_CLIENT_KEY $CONSUL_HTTP_ADDR/v1/agent/services";
-                assertThat(cluster.machines().of(client)
+                assertThat(cluster.machines()
+                                .of(client)
                                 .exec(SOON, List.of("sh", "-c", probe))
                                 .stdout())
                         .as("status on %s", client.name())

@@ -1,12 +1,14 @@
 package io.nonet.scenarios;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.RaftStatistics;
-import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.running.AgentSystem;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.jobs.internal.steps.MachineProcess;
+import io.nonet.jobs.internal.steps.WorkloadSteps;
 import io.nonet.junit.Story;
 import io.nonet.observe.Bound;
 import io.nonet.scenarios.internal.ElectionBound;
@@ -14,8 +16,6 @@ import io.nonet.scenarios.internal.RaftSteps;
 import io.nonet.scenarios.internal.WriteTraffic;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.jobs.internal.steps.WorkloadSteps;
-import io.nonet.jobs.internal.steps.MachineProcess;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -82,7 +82,8 @@ final class RollingRestart implements ClusterStory {
         return raft.clients().stream()
                 .collect(toMap(
                         NodeSpec::name,
-                        client -> MachineProcess.matching(raft.cluster().machines().of(client), "nginx: master")));
+                        client -> MachineProcess.matching(
+                                raft.cluster().machines().of(client), "nginx: master")));
     }
 
     private static void whileClientsWrite(RaftSteps raft, Consumer<RollingRestart> restartAll) {

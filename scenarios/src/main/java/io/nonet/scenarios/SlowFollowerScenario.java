@@ -1,6 +1,5 @@
 package io.nonet.scenarios;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.NetworkFault;
@@ -8,6 +7,7 @@ import io.nonet.chaos.link.Effect;
 import io.nonet.chaos.link.Scope;
 import io.nonet.chaos.link.Scope.Protocols;
 import io.nonet.chaos.link.Scope.Services;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import io.nonet.junit.internal.Scenario;

@@ -1,6 +1,5 @@
 package io.nonet.scenarios;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.Chaos;
@@ -18,6 +17,7 @@ import io.nonet.cluster.Cluster;
 import io.nonet.cluster.NodeChanges;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.junit.NonetExtension;
 import io.nonet.observe.Observation.NodeState;
 import io.nonet.observe.Observation.State;
@@ -119,7 +119,8 @@ class CleanSlateIT {
                         configuration.with(configuration.preemptionConfig().withServices(true)));
 
         NodeSpec client = cluster.topology().nomadClients().get(0);
-        cluster.machines().of("consul-0")
+        cluster.machines()
+                .of("consul-0")
                 .run(Duration.ofSeconds(10), "no maintenance mode", List.of("consul", "maint", "-enable"));
         cluster.machines().of(client).services().stop(Service.DOCKERD);
         cluster.machines().of(client).services().killAndKeepDown(Service.CONSUL);
@@ -129,7 +130,10 @@ class CleanSlateIT {
                 .orElseThrow();
         nomad.nodes().setEligible(other.id(), false);
         cluster.machines().of(other.name()).services().pause(Service.DOCKERD);
-        cluster.machines().of(cluster.topology().nomadServers().get(0)).services().stop(Service.LINK);
+        cluster.machines()
+                .of(cluster.topology().nomadServers().get(0))
+                .services()
+                .stop(Service.LINK);
     }
 
     @Test
@@ -273,7 +277,8 @@ class CleanSlateIT {
 
     private static String onClients(RunningCluster cluster, String script) {
         return cluster.topology().nomadClients().stream()
-                .map(client -> cluster.machines().of(client)
+                .map(client -> cluster.machines()
+                        .of(client)
                         .run(Duration.ofSeconds(30), "the script failed", List.of("sh", "-c", script))
                         .strip())
                 .collect(Collectors.joining("\n"));

@@ -1,20 +1,20 @@
 package io.nonet.scenarios;
 
-import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.agentfiles.internal.AgentFilesReader;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.nonet.agentfiles.internal.AgentFilesReader;
 import io.nonet.client.internal.GoDuration;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.junit.NonetExtension;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
-import io.nonet.topology.settings.internal.AgentSettings;
-import io.nonet.topology.settings.internal.ConfigurationReader;
 import io.nonet.topology.internal.EffectiveSettings;
 import io.nonet.topology.internal.ReportedSettings;
+import io.nonet.topology.settings.internal.AgentSettings;
+import io.nonet.topology.settings.internal.ConfigurationReader;
 import io.nonet.topology.settings.internal.SettingTable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -78,7 +78,9 @@ class EverySettingIT {
                                     """,
                                     "node/nomad.d/b.hcl", all(Agent.NOMAD),
                                     "node/nomad.d/c.hcl",
-                                            "leave_on_interrupt = false\nserver { search { limit_query = 5 } }")), List.of()).toBuilder()
+                                            "leave_on_interrupt = false\nserver { search { limit_query = 5 } }")),
+                            List.of())
+                    .toBuilder()
                     .offline(true)
                     .build())
             .build();
@@ -130,7 +132,8 @@ class EverySettingIT {
         String command =
                 "curl -s --cacert /etc/nonet/tls/ca.pem --cert /etc/nonet/tls/node.pem --key /etc/nonet/tls/node-key.pem https://127.0.0.1:%d/v1/agent/self";
         JsonNode report = new JsonMapper()
-                .readTree(cluster.machines().of(node)
+                .readTree(cluster.machines()
+                        .of(node)
                         .exec(
                                 Duration.ofSeconds(30),
                                 List.of("sh", "-c", command.formatted(agent == Agent.CONSUL ? 8501 : 4646)))

@@ -1,12 +1,12 @@
 package io.nonet.scenarios;
 
-import io.nonet.jobs.internal.parse.JobParser;
-import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import io.nonet.chaos.Chaos;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.jobs.internal.parse.JobParser;
 import io.nonet.junit.NonetTest;
 import io.nonet.observe.RunFolder;
 import io.nonet.scenarios.workload.JobFile;
@@ -233,7 +233,8 @@ class ExplainedFailureIT {
             run(cluster, "default", "quiet", "", 32, "echo hello; exec sleep 600");
             NodeSpec node = cluster.leaders().nomad();
             Polling.await("its output", LIMIT)
-                    .until(() -> cluster.machines().of(node)
+                    .until(() -> cluster.machines()
+                            .of(node)
                             .exec(
                                     LIMIT,
                                     List.of("sh", "-c", "grep -q hello /var/lib/nomad/alloc/*/alloc/logs/app.stdout.0"))
@@ -243,7 +244,8 @@ class ExplainedFailureIT {
             cluster.nomad().jobs().list();
         }
 
-        private static void run(RunningCluster cluster, String namespace, String job, String more, int memory, String script) {
+        private static void run(
+                RunningCluster cluster, String namespace, String job, String more, int memory, String script) {
             String hcl = """
                     job "%s" {
                       namespace   = "%s"
@@ -266,7 +268,11 @@ class ExplainedFailureIT {
                       }
                     }
                     """.formatted(job, namespace, more, script, memory);
-            cluster.nomad().inNamespace(namespace).jobs().run(JobParser.of(new JobFile(job + ".nomad.hcl", hcl)).parse(cluster, cluster.directory(), cluster.machines(), cluster.systems()));
+            cluster.nomad()
+                    .inNamespace(namespace)
+                    .jobs()
+                    .run(JobParser.of(new JobFile(job + ".nomad.hcl", hcl))
+                            .parse(cluster, cluster.directory(), cluster.machines(), cluster.systems()));
         }
     }
 }

@@ -1,6 +1,5 @@
 package io.nonet.scenarios;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -26,6 +25,7 @@ import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.NodeChanges;
 import io.nonet.cluster.internal.Listening;
 import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.docker.internal.DockerProvisioner;
 import io.nonet.docker.internal.Labels;
 import io.nonet.junit.NonetExtension;
@@ -278,7 +278,8 @@ class ExposeIT {
     }
 
     private static String get(RunningCluster cluster, String node, String target) {
-        return cluster.machines().of(node)
+        return cluster.machines()
+                .of(node)
                 .exec(LIMIT, List.of("curl", "-s", "-m", "5", target))
                 .stdout()
                 .strip();

@@ -1,6 +1,5 @@
 package io.nonet.scenarios;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import static io.nonet.observe.Observation.Fault.ENDED_EARLY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -9,10 +8,8 @@ import io.nonet.chaos.Chaos;
 import io.nonet.chaos.ClockFault;
 import io.nonet.chaos.CpuStarvationFault;
 import io.nonet.chaos.DiskFault;
-import io.nonet.chaos.internal.fault.Drift;
 import io.nonet.chaos.Fault;
 import io.nonet.chaos.FaultException;
-import io.nonet.chaos.internal.fault.FaultInjector;
 import io.nonet.chaos.Healed;
 import io.nonet.chaos.Injection;
 import io.nonet.chaos.MachineFault;
@@ -22,10 +19,12 @@ import io.nonet.chaos.ProcessFault;
 import io.nonet.chaos.ProcessFault.Action;
 import io.nonet.chaos.UnsupportedFaultException;
 import io.nonet.chaos.VacuousFaultException;
+import io.nonet.chaos.internal.fault.Drift;
+import io.nonet.chaos.internal.fault.FaultInjector;
 import io.nonet.chaos.link.Effect;
-import io.nonet.chaos.link.internal.LinkControl;
 import io.nonet.chaos.link.Partition;
 import io.nonet.chaos.link.Scope;
+import io.nonet.chaos.link.internal.LinkControl;
 import io.nonet.client.ApiUnreachableException;
 import io.nonet.client.MemberStatus;
 import io.nonet.client.consul.ConsulClient;
@@ -34,6 +33,7 @@ import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.docker.internal.SideContainer;
 import io.nonet.junit.NonetTest;
 import io.nonet.observe.FaultStage;
@@ -119,7 +119,8 @@ class FaultsIT {
     @Test
     void recordsThatAFaultEndedBeforeItWasHealed() {
         ProcessFault pause = new ProcessFault("nomad-client-1", Service.NOMAD, ProcessFault.Action.PAUSE);
-        Runnable resume = () -> cluster.machines().of("nomad-client-1").services().resume(Service.NOMAD);
+        Runnable resume =
+                () -> cluster.machines().of("nomad-client-1").services().resume(Service.NOMAD);
 
         assertThat(healedAfter(CUT, () -> {})).containsExactly("healed");
         assertThat(healedAfter(CUT, () -> new LinkControl(cluster, cluster.machines()).force(Map.of())))
@@ -249,7 +250,12 @@ class FaultsIT {
         }
         // The packet filter takes a container beside the cluster for the host.
         try (SideContainer beside = SideContainer.start(
-                cluster, cluster.provisioner(), cluster.machines(), "stranger", List.of(), List.of("sh", "-c", byAddress + "; echo code $?; exec sleep 60"))) {
+                cluster,
+                cluster.provisioner(),
+                cluster.machines(),
+                "stranger",
+                List.of(),
+                List.of("sh", "-c", byAddress + "; echo code $?; exec sleep 60"))) {
             Awaitility.await().atMost(COMMAND).until(() -> beside.log().contains("code"));
             assertThat(beside.log()).isEqualToIgnoringWhitespace("code 28");
         }
@@ -295,7 +301,8 @@ class FaultsIT {
         String dead = cluster.machines().of("nomad-client-0").address();
         try (Injection down = chaos.inject(new MachineFault("nomad-client-0"))) {
             // Right after the injection: later the kernel itself reports that there is no route.
-            ExecResult probe = cluster.machines().of("nomad-server-0")
+            ExecResult probe = cluster.machines()
+                    .of("nomad-server-0")
                     .exec(
                             limit.plus(COMMAND),
                             List.of(PROBE, Long.toString(limit.toMillis()), "close:" + dead + ":8301"));

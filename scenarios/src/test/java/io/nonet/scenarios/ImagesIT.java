@@ -1,7 +1,5 @@
 package io.nonet.scenarios;
 
-import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.jobs.internal.prepare.JobPreparation;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,17 +8,19 @@ import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.docker.internal.HostImages;
 import io.nonet.docker.internal.ImageStore;
 import io.nonet.docker.internal.ImageTransfer;
 import io.nonet.docker.internal.StoreVolume;
 import io.nonet.jobs.internal.image.ClusterImages;
+import io.nonet.jobs.internal.prepare.JobPreparation;
+import io.nonet.jobs.internal.running.StartWatch;
 import io.nonet.junit.NonetExtension;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.jobs.internal.running.StartWatch;
 import io.nonet.topology.Layout;
 import io.nonet.topology.Topology;
 import java.io.IOException;
@@ -97,10 +97,12 @@ class ImagesIT {
     }
 
     @Test
-    void aClientRunsTheStoresLayersAndCannotChangeThem(RunningCluster cluster) throws IOException, InterruptedException {
+    void aClientRunsTheStoresLayersAndCannotChangeThem(RunningCluster cluster)
+            throws IOException, InterruptedException {
         Machine client = cluster.machines().of("node-0");
         buildLayers(cluster);
-        assertThat(ClusterImages.of(cluster, cluster.machines()).provide(ClusterImages.name(image))).isTrue();
+        assertThat(ClusterImages.of(cluster, cluster.machines()).provide(ClusterImages.name(image)))
+                .isTrue();
         String top = topLayer(client);
 
         assertThat(top).startsWith("/var/lib/nonet-store/");
@@ -158,7 +160,8 @@ class ImagesIT {
     }
 
     @Test
-    void anImageThatIsUnpackedAheadIsInUseUntilItIsReleased(RunningCluster cluster) throws IOException, InterruptedException {
+    void anImageThatIsUnpackedAheadIsInUseUntilItIsReleased(RunningCluster cluster)
+            throws IOException, InterruptedException {
         buildLayers(cluster);
 
         try (HostImages host = HostImages.open()) {
@@ -235,14 +238,16 @@ class ImagesIT {
     }
 
     @Test
-    void aJobRunsWithTheLatestImageWhoseNameHasVariables(RunningCluster cluster) throws IOException, InterruptedException {
+    void aJobRunsWithTheLatestImageWhoseNameHasVariables(RunningCluster cluster)
+            throws IOException, InterruptedException {
         build(cluster, "done");
         String name = "${NOMAD_META_image}:${attr.kernel.name}";
         shell("docker tag \"$1\" \"$1:linux\"", image);
 
         for (String reference : List.of(image, name)) {
             RunningJob job = RunningJob.run(
-                    cluster, new JobPreparation(cluster).prepare(job(reference, "")).spec());
+                    cluster,
+                    new JobPreparation(cluster).prepare(job(reference, "")).spec());
 
             Polling.await("the end of the task", LIMIT)
                     .until(
@@ -262,7 +267,9 @@ class ImagesIT {
                 }
                 """);
         StartWatch watch = new StartWatch(
-                RunningJob.run(cluster, new JobPreparation(cluster).prepare(file).spec()), words -> {});
+                RunningJob.run(
+                        cluster, new JobPreparation(cluster).prepare(file).spec()),
+                words -> {});
 
         assertThatThrownBy(() -> Polling.await("a failed pull", LIMIT).until(() -> {
                     watch.look();
@@ -306,7 +313,8 @@ class ImagesIT {
     }
 
     private String printedBy(RunningCluster cluster) {
-        return cluster.machines().of("node-0")
+        return cluster.machines()
+                .of("node-0")
                 .run(LIMIT, "cannot run the image", List.of("docker", "run", "--rm", "--network=none", image))
                 .strip();
     }

@@ -1,7 +1,5 @@
 package io.nonet.scenarios;
 
-import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.jobs.internal.parse.JobParser;
 import static io.nonet.scenarios.ShellJob.SLEEP;
 import static io.nonet.scenarios.workload.Polling.SOON;
 import static io.nonet.scenarios.workload.Polling.await;
@@ -21,6 +19,8 @@ import io.nonet.client.consul.ServiceRegistration;
 import io.nonet.client.consul.SessionSpec;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ExecResult;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.jobs.internal.parse.JobParser;
 import io.nonet.junit.NonetTest;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.RunningJob;
@@ -76,7 +76,10 @@ class InsideJobsIT {
                 .replace(
                         "command = \"/bin/sh\"",
                         "image = \"nonet/shell:1\"\ninteractive = true\nentrypoint = [\"/usr/bin/dash\"]");
-        RunningJob job = RunningJob.run(cluster, JobParser.of(new JobFile("boxed.nomad.hcl", text)).parse(cluster, cluster.directory(), cluster.machines(), cluster.systems()));
+        RunningJob job = RunningJob.run(
+                cluster,
+                JobParser.of(new JobFile("boxed.nomad.hcl", text))
+                        .parse(cluster, cluster.directory(), cluster.machines(), cluster.systems()));
 
         await("its output", SOON).until(job::logs, "out\n"::equals);
         assertThat(job.file("local/note")).isEqualTo("one\n");

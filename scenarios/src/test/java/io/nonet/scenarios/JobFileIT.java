@@ -1,12 +1,12 @@
 package io.nonet.scenarios;
 
-import io.nonet.jobs.internal.parse.JobParser;
-import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.jobs.internal.parse.JobParser;
 import io.nonet.junit.NonetExtension;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
@@ -61,7 +61,8 @@ class JobFileIT {
         assertThat(spec.json().at("/TaskGroups/0/Count").asInt()).isEqualTo(7);
         assertThat(spec.json().at("/TaskGroups/0/Tasks/0/Config/command").asText())
                 .isEqualTo("it's = \"$HOME\"\nä");
-        assertThatThrownBy(() -> JobParser.of(file.withVariable("comand", "x")).parse(cluster, cluster.directory(), cluster.machines(), cluster.systems()))
+        assertThatThrownBy(() -> JobParser.of(file.withVariable("comand", "x"))
+                        .parse(cluster, cluster.directory(), cluster.machines(), cluster.systems()))
                 .isInstanceOf(JobFileException.class)
                 .hasMessageContaining("\"comand\"");
     }
@@ -72,7 +73,8 @@ class JobFileIT {
         Path variables = Files.writeString(folder.resolve("more.hcl"), "command = \"sleep\"");
         JobFile file = JobFile.read(Files.writeString(folder.resolve("my shop.nomad"), JOB));
 
-        assertThatThrownBy(() -> JobParser.of(file).parse(cluster, cluster.directory(), cluster.machines(), cluster.systems()))
+        assertThatThrownBy(() ->
+                        JobParser.of(file).parse(cluster, cluster.directory(), cluster.machines(), cluster.systems()))
                 .isInstanceOf(JobFileException.class)
                 .hasMessageStartingWith(file.name() + ": ")
                 .hasMessageContaining("Unset variable \"count\"");
@@ -144,8 +146,7 @@ class JobFileIT {
                   }
                 }
                 """.formatted(expression));
-        return JobParser.of(JobFile.read(file)
-                .withVariable("dir", "conf"))
+        return JobParser.of(JobFile.read(file).withVariable("dir", "conf"))
                 .parse(cluster, cluster.directory(), cluster.machines(), cluster.systems())
                 .json()
                 .at("/Meta/value")

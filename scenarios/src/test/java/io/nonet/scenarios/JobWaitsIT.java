@@ -1,6 +1,5 @@
 package io.nonet.scenarios;
 
-import io.nonet.jobs.internal.running.SubmittedJob;
 import static io.nonet.scenarios.ShellJob.ONCE;
 import static io.nonet.scenarios.ShellJob.SLEEP;
 import static io.nonet.scenarios.assertions.NonetAssertions.assertThat;
@@ -16,6 +15,7 @@ import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.Jobs;
 import io.nonet.cluster.Cluster;
+import io.nonet.jobs.internal.running.SubmittedJob;
 import io.nonet.junit.NonetExtension;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.RunningJob;

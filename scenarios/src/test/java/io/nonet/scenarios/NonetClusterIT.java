@@ -1,8 +1,8 @@
 package io.nonet.scenarios;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.junit.NonetCluster;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
@@ -17,7 +17,8 @@ class NonetClusterIT {
 
     @Test
     void isReadyWhenTheTestStarts() {
-        assertThat(RunningCluster.of(NONET.cluster()).readiness().check().problems()).isEmpty();
+        assertThat(RunningCluster.of(NONET.cluster()).readiness().check().problems())
+                .isEmpty();
     }
 
     @Test

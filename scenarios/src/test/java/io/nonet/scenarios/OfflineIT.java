@@ -1,7 +1,5 @@
 package io.nonet.scenarios;
 
-import io.nonet.jobs.internal.parse.JobParser;
-import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.internal.ProgramImage;
@@ -9,7 +7,9 @@ import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.docker.internal.SideContainer;
+import io.nonet.jobs.internal.parse.JobParser;
 import io.nonet.junit.NonetExtension;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.Polling;
@@ -42,7 +42,9 @@ class OfflineIT {
         ProgramImage.load(cluster, cluster.machines(), IMAGE, "/usr/bin/curl");
         Machine node = cluster.machines().of("node-0");
         try (SideContainer listener = SideContainer.start(
-                cluster, cluster.provisioner(), cluster.machines(),
+                cluster,
+                cluster.provisioner(),
+                cluster.machines(),
                 "listener",
                 List.of(new MachineFile("/listener.conf", LISTENER, 0644)),
                 List.of("nginx", "-c", "/listener.conf"),

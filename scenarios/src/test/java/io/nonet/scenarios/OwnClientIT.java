@@ -1,6 +1,5 @@
 package io.nonet.scenarios;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import static io.nonet.scenarios.workload.Polling.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -9,6 +8,7 @@ import io.nonet.chaos.Chaos;
 import io.nonet.chaos.Injection;
 import io.nonet.cluster.Endpoint;
 import io.nonet.cluster.NodeChanges;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.junit.NonetTest;
 import io.nonet.scenarios.workload.Polling;
 import java.io.IOException;

@@ -1,8 +1,5 @@
 package io.nonet.scenarios;
 
-import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.jobs.internal.prepare.JobPreparation;
-import io.nonet.docker.internal.EngineChoice;
 import static io.nonet.scenarios.assertions.NonetAssertions.assertThat;
 import static io.nonet.scenarios.workload.Polling.SOON;
 import static io.nonet.scenarios.workload.Polling.await;
@@ -11,13 +8,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.docker.internal.EngineChoice;
+import io.nonet.jobs.internal.prepare.JobPreparation;
+import io.nonet.jobs.internal.prepare.PlannedJob;
+import io.nonet.jobs.internal.running.StartWatch;
 import io.nonet.junit.NonetExtension;
 import io.nonet.scenarios.workload.AllocationHealth;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobNeeds;
-import io.nonet.jobs.internal.prepare.PlannedJob;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.jobs.internal.running.StartWatch;
 import io.nonet.scenarios.workload.TaskEndedException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -1,25 +1,25 @@
 package io.nonet.scenarios;
 
-import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.cluster.internal.reset.NomadReset;
-import io.nonet.agentfiles.internal.AgentFilesReader;
-import java.util.List;
 import static io.nonet.scenarios.workload.Polling.READY_AGAIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.agentfiles.internal.AgentFilesReader;
 import io.nonet.chaos.Chaos;
 import io.nonet.chaos.ProcessFault;
 import io.nonet.chaos.ProcessFault.Action;
 import io.nonet.client.Member;
 import io.nonet.client.MemberStatus;
-import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.reset.NomadReset;
+import io.nonet.cluster.internal.running.AgentSystem;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.junit.NonetExtension;
 import io.nonet.observe.internal.NoteType;
 import io.nonet.observe.internal.Notes;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -54,7 +54,11 @@ class OwnTimersIT {
 
     @RegisterExtension
     static final NonetExtension NONET = NonetExtension.builder()
-            .topology(AgentFilesReader.ofTexts("own", Map.of("node/consul.d/consul.hcl", CONSUL, "node/nomad.d/nomad.hcl", NOMAD), List.of()).toBuilder()
+            .topology(AgentFilesReader.ofTexts(
+                            "own",
+                            Map.of("node/consul.d/consul.hcl", CONSUL, "node/nomad.d/nomad.hcl", NOMAD),
+                            List.of())
+                    .toBuilder()
                     .offline(true)
                     .build())
             .build();
@@ -115,7 +119,8 @@ class OwnTimersIT {
 
     @Test
     void aResetKeepsTheUsersScheduler(RunningCluster cluster) {
-        assertThat(NomadReset.run(cluster, cluster.directory(), cluster.systems())).isEmpty();
+        assertThat(NomadReset.run(cluster, cluster.directory(), cluster.systems()))
+                .isEmpty();
         assertThat(cluster.nomad().operator().schedulerConfiguration().memoryOversubscriptionEnabled())
                 .isTrue();
     }

@@ -1,15 +1,15 @@
 package io.nonet.scenarios;
 
-import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.agentfiles.internal.AgentFilesReader;
-import java.util.List;
 import static io.nonet.scenarios.workload.Polling.READY_AGAIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.agentfiles.internal.AgentFilesReader;
 import io.nonet.client.nomad.NodeStub;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.junit.NonetExtension;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;

@@ -1,7 +1,5 @@
 package io.nonet.scenarios;
 
-import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.jobs.internal.prepare.JobPreparation;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -20,8 +18,10 @@ import io.nonet.client.nomad.NodeStub;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.Service;
-import io.nonet.cluster.internal.evidence.Evidence;
 import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.evidence.Evidence;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.jobs.internal.prepare.JobPreparation;
 import io.nonet.junit.NonetExtension;
 import io.nonet.observe.RunFolder;
 import io.nonet.scenarios.workload.JobFile;
@@ -228,8 +228,8 @@ class ShapedClusterIT {
     @Test
     void withoutARightTokenNothingIsAllowed(RunningCluster cluster) throws IOException {
         ConsulClient ofAgent = cluster.consul()
-                .withToken(Files.readString(
-                        cluster.directory().token(Agent.CONSUL).resolveSibling("nomad-on-east-0")));
+                .withToken(
+                        Files.readString(cluster.directory().token(Agent.CONSUL).resolveSibling("nomad-on-east-0")));
         cluster.consul().kv().put("shop/level", "info");
 
         assertThat(cluster.consul().withToken("").catalog().services()).isEmpty();
@@ -296,7 +296,8 @@ class ShapedClusterIT {
                   }
                 }
                 """.formatted(group));
-        RunningJob job = RunningJob.run(cluster, new JobPreparation(cluster).prepare(file).spec());
+        RunningJob job = RunningJob.run(
+                cluster, new JobPreparation(cluster).prepare(file).spec());
         Allocation ended = Polling.await("the task's end", Duration.ofMinutes(2))
                 .until(job::allocations, all -> all.stream().anyMatch(Allocation::isEnded))
                 .get(0);

@@ -1,6 +1,5 @@
 package io.nonet.scenarios;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
@@ -9,6 +8,7 @@ import io.nonet.chaos.Injection;
 import io.nonet.client.RaftServer;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.ProvisionedCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.docker.internal.DockerProvisioner;
 import io.nonet.junit.NonetTest;
 import io.nonet.scenarios.workload.Polling;

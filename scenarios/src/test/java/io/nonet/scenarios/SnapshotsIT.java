@@ -1,13 +1,13 @@
 package io.nonet.scenarios;
 
-import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.cluster.internal.snapshot.ClusterSnapshots;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.nomad.Variable;
-import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.Snapshots;
+import io.nonet.cluster.internal.running.AgentSystem;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.cluster.internal.snapshot.ClusterSnapshots;
 import io.nonet.junit.NonetTest;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Observation.StepStage;
@@ -60,7 +60,8 @@ class SnapshotsIT {
                     system.servers().stream()
                             .filter(node -> !step.description().startsWith("on " + node.name() + ":"))
                             .forEach(frozen::add);
-                    frozen.forEach(node -> cluster.machines().of(node).services().pause(service));
+                    frozen.forEach(
+                            node -> cluster.machines().of(node).services().pause(service));
                 }
             }
         });

@@ -1,16 +1,16 @@
 package io.nonet.scenarios;
 
-import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.agentfiles.internal.AgentFilesReader;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.nonet.agentfiles.internal.AgentFilesReader;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.internal.KnownDifference;
 import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.docker.internal.DockerProvisioner;
 import io.nonet.docker.internal.LoneMachine;
 import io.nonet.junit.ClusterRun;
@@ -19,7 +19,6 @@ import io.nonet.observe.Observation.StockDifference;
 import io.nonet.observe.Verdict;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
-import io.nonet.topology.Topology;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;
 import io.nonet.topology.config.internal.MachineFile;
@@ -194,9 +193,7 @@ class StockAgentsIT {
                 "--cacert $NOMAD_CACERT --cert $NOMAD_CLIENT_CERT --key $NOMAD_CLIENT_KEY "
                         + (kind.agent == Agent.CONSUL ? "$CONSUL_HTTP_ADDR" : "$NOMAD_ADDR"));
         Map<String, String> stock = reference(
-                kind.agent,
-                topology.versions(),
-                kind.role + (topology.like().isPresent() ? kind.behaviour : ""));
+                kind.agent, topology.versions(), kind.role + (topology.like().isPresent() ? kind.behaviour : ""));
         Set<String> fields = new TreeSet<>(own.keySet());
         fields.addAll(stock.keySet());
         return fields.stream()

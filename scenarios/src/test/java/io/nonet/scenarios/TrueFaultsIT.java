@@ -1,7 +1,5 @@
 package io.nonet.scenarios;
 
-import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.chaos.internal.fault.InjectionGroup;
 import static io.nonet.scenarios.assertions.NonetAssertions.assertThat;
 import static io.nonet.scenarios.workload.Polling.SOON;
 import static io.nonet.scenarios.workload.Polling.await;
@@ -13,10 +11,12 @@ import io.nonet.chaos.Injection;
 import io.nonet.chaos.Injections;
 import io.nonet.chaos.NetworkFault;
 import io.nonet.chaos.ProcessFault;
+import io.nonet.chaos.internal.fault.InjectionGroup;
 import io.nonet.chaos.link.Partition;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Endpoint;
 import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.junit.NonetExtension;
 import io.nonet.operator.Operator;
 import io.nonet.scenarios.workload.JobFile;

@@ -1,7 +1,5 @@
 package io.nonet.scenarios;
 
-import io.nonet.jobs.internal.parse.JobParser;
-import io.nonet.cluster.internal.running.RunningCluster;
 import static io.nonet.scenarios.ShellJob.ONCE;
 import static io.nonet.scenarios.ShellJob.SLEEP;
 import static io.nonet.scenarios.assertions.NonetAssertions.assertThat;
@@ -17,6 +15,8 @@ import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.LateChecks;
 import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.jobs.internal.parse.JobParser;
 import io.nonet.junit.NonetExtension;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.TaskEndedException;
@@ -184,7 +184,8 @@ class TrueWaitsIT {
         String address =
                 cluster.nomad().api().get("/v1/status/leader").send().json().asText();
         return cluster.systems().nomad().servers().stream()
-                .filter(server -> address.startsWith(cluster.machines().of(server).address() + ":"))
+                .filter(server ->
+                        address.startsWith(cluster.machines().of(server).address() + ":"))
                 .findFirst()
                 .orElseGet(() -> leaderByApi(cluster));
     }
@@ -194,8 +195,7 @@ class TrueWaitsIT {
         String port = "network {\n port \"only\" { static = 7001 }\n }";
         RunningJob blocker = RunningJob.run(cluster, new ShellJob("blocker", "type = \"system\"", port, SLEEP).file());
         await("the blocker on each client", LIMIT).until(() -> blocker.running().size() == 2);
-        var waiting = JobParser.of(new ShellJob("late", QUICK, port, SLEEP)
-                .file())
+        var waiting = JobParser.of(new ShellJob("late", QUICK, port, SLEEP).file())
                 .parse(cluster, cluster.directory(), cluster.machines(), cluster.systems())
                 .with(json -> json.withArray("/TaskGroups/0/Tasks/0/Templates")
                         .addObject()
@@ -220,8 +220,7 @@ class TrueWaitsIT {
     void myOwnLimitDoesNotHoldForAProgramThatIsMissing(RunningCluster cluster) {
         RunningJob job = RunningJob.run(
                 cluster,
-                JobParser.of(new ShellJob("missing", QUICK, "", SLEEP)
-                        .file())
+                JobParser.of(new ShellJob("missing", QUICK, "", SLEEP).file())
                         .parse(cluster, cluster.directory(), cluster.machines(), cluster.systems())
                         .with(json ->
                                 json.withObject("/TaskGroups/0/Tasks/0/Config").put("command", "nowhere")));

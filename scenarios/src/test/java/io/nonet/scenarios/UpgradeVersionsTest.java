@@ -1,11 +1,11 @@
 package io.nonet.scenarios;
 
-import io.nonet.scenarios.internal.UpgradeVersions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.junit.annotations.internal.ScenarioDescription;
+import io.nonet.scenarios.internal.UpgradeVersions;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;

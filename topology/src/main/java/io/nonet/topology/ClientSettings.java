@@ -1,7 +1,7 @@
 package io.nonet.topology;
 
-import io.nonet.topology.names.internal.LinuxCapabilities;
 import io.nonet.support.internal.NearestWord;
+import io.nonet.topology.names.internal.LinuxCapabilities;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;

@@ -42,7 +42,6 @@ public record ConfigurationFile(Agent agent, Set<Role> roles, String name, Strin
                 throw new TopologyException(name, "a role that runs " + agent.label(), role.label());
             }
         }
-        
     }
 
     /** A file for the nodes of these roles; without any, for every node that runs the agent. */

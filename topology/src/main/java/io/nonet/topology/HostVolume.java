@@ -1,6 +1,5 @@
 package io.nonet.topology;
 
-
 /**
  * A host volume of a Nomad client. Each client has a folder of its own, unless it is below {@link #SHARED}; no path of the user's computer is mounted.
  *

@@ -1,16 +1,18 @@
 package io.nonet.topology;
 
-import java.util.stream.Stream;
-import java.util.stream.IntStream;
-import java.util.Optional;
-import java.util.Map;
-import java.util.List;
-import java.util.EnumMap;
-import java.util.Comparator;
-import java.util.Collections;
-import java.util.ArrayList;
-import io.nonet.topology.names.internal.ComponentNames;
 import static java.util.Objects.requireNonNull;
+
+import io.nonet.topology.names.internal.ComponentNames;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
 /** The nodes of a topology's builder, which may be stated by numbers for each role, by groups, or one by one. */
 final class NodeDraft {
     private static final String NODE_NAMES = "node-names.";
@@ -33,9 +35,16 @@ final class NodeDraft {
 
     NodeDraft(List<NodeSpec> nodes) {
         for (Role role : Role.values()) {
-            List<String> nodeNames = nodes.stream().filter(node -> node.is(role) && isPlain(node)).map(NodeSpec::name).toList();
+            List<String> nodeNames = nodes.stream()
+                    .filter(node -> node.is(role) && isPlain(node))
+                    .map(NodeSpec::name)
+                    .toList();
             names.put(role, nodeNames);
-            prefixes.put(role, nodeNames.isEmpty() ? defaultPrefix(role) : nodeNames.getFirst().replaceFirst("-[0-9]+$", ""));
+            prefixes.put(
+                    role,
+                    nodeNames.isEmpty()
+                            ? defaultPrefix(role)
+                            : nodeNames.getFirst().replaceFirst("-[0-9]+$", ""));
         }
         nodes.stream().filter(node -> !isPlain(node)).forEach(grouped::add);
     }
@@ -45,7 +54,10 @@ final class NodeDraft {
         if (layout == Layout.NINE) {
             Stream.of(Role.values()).forEach(role -> count(role, USUAL_COUNT));
         } else {
-            add(NodeGroup.named("node").count(layout == Layout.THREE ? USUAL_COUNT : 1).runs(Role.values()).nodes());
+            add(NodeGroup.named("node")
+                    .count(layout == Layout.THREE ? USUAL_COUNT : 1)
+                    .runs(Role.values())
+                    .nodes());
         }
     }
 
@@ -65,7 +77,10 @@ final class NodeDraft {
     /** Takes a role from the nodes that were added, and drops those that have no other. */
     void remove(Role role) {
         grouped.removeIf(node -> node.roles().equals(List.of(role)));
-        grouped.replaceAll(node -> new NodeSpec(node.name(), node.runs().stream().filter(runs -> !runs.equals(role.label())).toList(), role == Role.NOMAD_CLIENT ? ClientSettings.DEFAULT : node.client()));
+        grouped.replaceAll(node -> new NodeSpec(
+                node.name(),
+                node.runs().stream().filter(runs -> !runs.equals(role.label())).toList(),
+                role == Role.NOMAD_CLIENT ? ClientSettings.DEFAULT : node.client()));
     }
 
     void namePrefix(Role role, String prefix) {
@@ -74,11 +89,10 @@ final class NodeDraft {
         names.computeIfPresent(role, (_, old) -> numbered(role, old.size()));
     }
 
-
     /** Servers come first, so that they elect their leaders while the other machines are created. */
     List<NodeSpec> build(boolean consul, boolean nomad, Optional<AgentBehaviour> like) {
         requireDistinctPrefixes();
-Stream<NodeSpec> plain =
+        Stream<NodeSpec> plain =
                 Stream.of(Role.values()).flatMap(role -> namesOf(role).stream().map(node -> new NodeSpec(node, role)));
         List<NodeSpec> stated = Stream.concat(plain, grouped.stream()).toList();
         return like.map(profiles -> profiles.adopt(stated)).orElse(stated).stream()
@@ -91,6 +105,7 @@ Stream<NodeSpec> plain =
                         .thenComparing(node -> !isPlain(node)))
                 .toList();
     }
+
     private static boolean isPlain(NodeSpec node) {
         return node.client().equals(ClientSettings.DEFAULT)
                 && node.runs().stream()

@@ -2,8 +2,8 @@ package io.nonet.topology;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nonet.topology.names.internal.ComponentNames;
 import io.nonet.support.internal.NearestWord;
+import io.nonet.topology.names.internal.ComponentNames;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
@@ -17,7 +17,11 @@ import java.util.stream.Stream;
  */
 public record NodeSpec(String name, List<String> runs, ClientSettings client) {
     /** All names that {@code runs} accepts, in the order in which a node lists them. */
-    public static final List<String> COMPONENTS = List.of(Role.CONSUL_SERVER.label(), ComponentNames.CONSUL_CLIENT, Role.NOMAD_SERVER.label(), Role.NOMAD_CLIENT.label());
+    public static final List<String> COMPONENTS = List.of(
+            Role.CONSUL_SERVER.label(),
+            ComponentNames.CONSUL_CLIENT,
+            Role.NOMAD_SERVER.label(),
+            Role.NOMAD_CLIENT.label());
 
     /** @throws TopologyException if the name is not a DNS label, or a node cannot run this */
     public NodeSpec {
@@ -50,8 +54,7 @@ public record NodeSpec(String name, List<String> runs, ClientSettings client) {
                 String meant = NearestWord.to(component, COMPONENTS)
                         .map(word -> "; did you mean " + word + "?")
                         .orElse("");
-                throw new TopologyException(
-                        "runs", "one of " + String.join(", ", COMPONENTS), component + meant);
+                throw new TopologyException("runs", "one of " + String.join(", ", COMPONENTS), component + meant);
             }
         }
         if (Stream.of(Role.values()).noneMatch(role -> runs.contains(role.label()))) {

@@ -124,7 +124,10 @@ public record Subnet(int network, int prefixLength) {
     public void requireRoomFor(int nodes) {
         int room = lastHost() - FIRST_HOST + 1;
         if (nodes > room) {
-            throw new TopologyException("subnet", "room for " + nodes + " nodes (the first " + (FIRST_HOST - 1) + " addresses are kept free)", this + " with room for " + room);
+            throw new TopologyException(
+                    "subnet",
+                    "room for " + nodes + " nodes (the first " + (FIRST_HOST - 1) + " addresses are kept free)",
+                    this + " with room for " + room);
         }
     }
 }

@@ -1,10 +1,10 @@
 package io.nonet.topology;
 
-import java.util.function.UnaryOperator;
-import java.util.Collections;
-import java.util.Arrays;
 import static java.util.Objects.requireNonNull;
+
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -88,7 +89,8 @@ public record Topology(
             subnet.get().requireRoomFor(nodes.size());
             TopologyRules.requireNoOverlapWithEngines(subnet.get(), drivers);
             for (NodeSpec node : nodes) {
-                TopologyRules.requireNoOverlapWithEngines(subnet.get(), node.client().drivers());
+                TopologyRules.requireNoOverlapWithEngines(
+                        subnet.get(), node.client().drivers());
             }
         }
         configuration = List.copyOf(configuration);
@@ -106,7 +108,6 @@ public record Topology(
                     .saying("Vault runs on a Nomad server, and this cluster leaves Nomad out. Remove one of both.");
         }
     }
-
 
     /** The default cluster, {@code nonet}: three Consul servers, three Nomad servers, three Nomad clients with all drivers. */
     public static Topology nineNodes() {
@@ -226,27 +227,27 @@ public record Topology(
             List<NodeVersion> others,
             List<List<NodeSpec>> earlier) {
         return new Topology(
-                        otherName,
-                        datacenter(),
-                        region(),
-                        subnet(),
-                        otherNodes,
-                        other,
-                        named,
-                        raftMultiplier(),
-                        drivers(),
-                        configuration(),
-                        others,
-                        acl(),
-                        plainApi(),
-                        offline(),
-                        allow(),
-                        connect(),
-                        vault(),
-                        vaultVersion(),
-                        clientDisks(),
-                        earlier,
-                        like());
+                otherName,
+                datacenter(),
+                region(),
+                subnet(),
+                otherNodes,
+                other,
+                named,
+                raftMultiplier(),
+                drivers(),
+                configuration(),
+                others,
+                acl(),
+                plainApi(),
+                offline(),
+                allow(),
+                connect(),
+                vault(),
+                vaultVersion(),
+                clientDisks(),
+                earlier,
+                like());
     }
 
     /** The versions that a node runs. */
@@ -401,7 +402,6 @@ public record Topology(
                 });
     }
 
-
     /** Whether the user has said which version of an agent they run. If not, the default version stands in for a current one. */
     public boolean namesVersion(Agent agent) {
         return named.contains(agent)
@@ -415,7 +415,28 @@ public record Topology(
      * @param multiplier the larger of the multipliers that this behaviour gives Consul's and Nomad's Raft
      */
     public Topology withLike(AgentBehaviour behaviour, int multiplier) {
-        return new Topology(name, datacenter, region, subnet, nodes, versions, named, multiplier, drivers, configuration, nodeVersions, acl, plainApi, offline, allow, connect, vault, vaultVersion, clientDisks, earlierNodes, Optional.of(behaviour));
+        return new Topology(
+                name,
+                datacenter,
+                region,
+                subnet,
+                nodes,
+                versions,
+                named,
+                multiplier,
+                drivers,
+                configuration,
+                nodeVersions,
+                acl,
+                plainApi,
+                offline,
+                allow,
+                connect,
+                vault,
+                vaultVersion,
+                clientDisks,
+                earlierNodes,
+                Optional.of(behaviour));
     }
 
     /** Ignores {@link #named}: whether a default version was named changes nothing in the cluster. */
@@ -430,293 +451,333 @@ public record Topology(
     }
 
     private List<Object> launched() {
-        return List.of(name, datacenter, region, subnet, nodes, versions, raftMultiplier, drivers, configuration, nodeVersions, acl, plainApi, offline, allow, connect, vault, vaultVersion, clientDisks, earlierNodes, like);
-    }
-
-
-/**
- * Builds a {@link Topology}, starting from the default cluster of nine nodes.
- *
- * <p>Each method checks its value at once; {@link #build()} checks that the values fit together. Both throw a
- * {@link TopologyException} that names the key of a topology file. Not thread-safe.
- */
-public static final class Builder {
-
-    private NodeDraft nodes = new NodeDraft();
-private boolean consul = true;
-    private boolean nomad = true;
-    private boolean acl;
-    private boolean plainApi;
-    private boolean offline;
-    private final List<String> allow = new ArrayList<>();
-    private boolean connect;
-    private boolean vault;
-    private boolean clientDisks;
-    private String vaultVersion = Versions.DEFAULT_VAULT;
-    private String name = "nonet";
-    private String datacenter = "dc1";
-    private String region = "global";
-    private Optional<Subnet> subnet = Optional.empty();
-    private Versions versions = Versions.DEFAULT;
-    private Set<Agent> named = Set.of();
-    private int raftMultiplier = 1;
-private Optional<AgentBehaviour> like = Optional.empty();
-    private Set<Driver> drivers = EnumSet.allOf(Driver.class);
-    private final List<ConfigurationFile> files = new ArrayList<>();
-    private final List<NodeVersion> nodeVersions = new ArrayList<>();
-    /** Applied last, because they may name nodes. */
-    private final List<UnaryOperator<Topology>> versionChanges = new ArrayList<>();
-
-private Builder() {}
-
-private Builder(Topology topology) {
-nodes = new NodeDraft(topology.nodes()); consul = topology.hasConsul(); nomad = topology.hasNomad(); acl = topology.acl(); plainApi = topology.plainApi(); offline = topology.offline(); allow.addAll(topology.allow()); connect = topology.connect(); vault = topology.vault(); clientDisks = topology.clientDisks(); vaultVersion = topology.vaultVersion(); name = topology.name(); datacenter = topology.datacenter(); region = topology.region(); subnet = topology.subnet(); versions = topology.versions(); named = topology.named(); raftMultiplier = topology.raftMultiplier(); drivers = topology.drivers(); like = topology.like(); files.addAll(topology.configuration()); nodeVersions.addAll(topology.nodeVersions());
-}
-
-    
-
-    /** Gives the agents the behaviour that another topology has from your files. Does nothing if it has none. */
-    public Builder like(Topology other) {
-        if (other.like().isPresent()) {
-            like = other.like();
-            raftMultiplier = other.raftMultiplier();
-        }
-        return this;
-    }
-
-    /** The cluster's name: a DNS label of at most 40 characters. */
-    public Builder name(String value) {
-        ValueRules.requireLabel("name", value, ValueRules.LONGEST_NAME);
-        name = value;
-        return this;
-    }
-
-    /** The datacenter of Consul and Nomad: a DNS label. */
-    public Builder datacenter(String value) {
-        ValueRules.requireLabel("datacenter", value, ValueRules.LONGEST_LABEL);
-        datacenter = value;
-        return this;
-    }
-
-    /** The region of Nomad: a DNS label. */
-    public Builder region(String value) {
-        ValueRules.requireLabel("region", value, ValueRules.LONGEST_LABEL);
-        region = value;
-        return this;
-    }
-
-    /** The network of the nodes; without it the provisioner chooses a free one. */
-    public Builder subnet(Subnet value) {
-        subnet = Optional.of(requireNonNull(value, "subnet"));
-        return this;
-    }
-
-    /** Replaces all nodes by those of a layout. Groups and numbers of nodes that are given later come on top, or replace those of nine. */
-    public Builder layout(Layout value) {
-        nodes.layout(value); return this;
-    }
-
-    /** Adds a group of nodes. A cluster with groups does not get the default nine nodes, only those that are stated. */
-    public Builder group(NodeGroup value) {
-        nodes.add(value.nodes());
-        return this;
-    }
-
-    /** Replaces all nodes by these. */
-    public Builder nodes(List<NodeSpec> values) {
-        nodes.clear(); nodes.add(values);
-        return this;
-    }
-
-    /** Whether the cluster has Consul. Without it no node runs a Consul agent, and nodes that were only Consul servers are left out. */
-    public Builder consul(boolean value) {
-        consul = value;
-        return this;
-    }
-
-    /** Whether the cluster has Nomad. Without it only the Consul servers are left: three by default, and one in the layout {@code single}. */
-    public Builder nomad(boolean value) {
-        nomad = value;
-        return this;
-    }
-
-    /** Whether Consul and Nomad deny everything that no token allows. The cluster's clients then use the operator's tokens. */
-    public Builder acl(boolean value) {
-        acl = value;
-        return this;
-    }
-
-    /** Whether tasks can also call Consul on port 8500 and Nomad on port 4646 in plain HTTP. */
-    public Builder plainApi(boolean value) {
-        plainApi = value;
-        return this;
-    }
-
-    /** Whether the nodes and their tasks reach nothing but each other, and look up no name outside. The host still reaches them. */
-    public Builder offline(boolean value) {
-        offline = value;
-        return this;
+        return List.of(
+                name,
+                datacenter,
+                region,
+                subnet,
+                nodes,
+                versions,
+                raftMultiplier,
+                drivers,
+                configuration,
+                nodeVersions,
+                acl,
+                plainApi,
+                offline,
+                allow,
+                connect,
+                vault,
+                vaultVersion,
+                clientDisks,
+                earlierNodes,
+                like);
     }
 
     /**
-     * Lets tasks reach these hosts, besides their cluster. Each is an IPv4 address, a network such as {@code 192.0.2.0/24}, or a name, which
-     * covers the names below it. {@code all} allows every host. It has no effect on a cluster that is {@linkplain #offline offline}.
+     * Builds a {@link Topology}, starting from the default cluster of nine nodes.
      *
-     * @throws TopologyException if one is none of these
+     * <p>Each method checks its value at once; {@link #build()} checks that the values fit together. Both throw a
+     * {@link TopologyException} that names the key of a topology file. Not thread-safe.
      */
-    public Builder allow(String... hosts) {
-        allow.addAll(TopologyRules.allowList(List.of(hosts)));
-        return this;
-    }
+    public static final class Builder {
 
-    /** Whether Consul's service mesh is on, so that jobs can have sidecars and gateways. Needs Consul. */
-    public Builder connect(boolean value) {
-        connect = value;
-        return this;
-    }
+        private NodeDraft nodes = new NodeDraft();
+        private boolean consul = true;
+        private boolean nomad = true;
+        private boolean acl;
+        private boolean plainApi;
+        private boolean offline;
+        private final List<String> allow = new ArrayList<>();
+        private boolean connect;
+        private boolean vault;
+        private boolean clientDisks;
+        private String vaultVersion = Versions.DEFAULT_VAULT;
+        private String name = "nonet";
+        private String datacenter = "dc1";
+        private String region = "global";
+        private Optional<Subnet> subnet = Optional.empty();
+        private Versions versions = Versions.DEFAULT;
+        private Set<Agent> named = Set.of();
+        private int raftMultiplier = 1;
+        private Optional<AgentBehaviour> like = Optional.empty();
+        private Set<Driver> drivers = EnumSet.allOf(Driver.class);
+        private final List<ConfigurationFile> files = new ArrayList<>();
+        private final List<NodeVersion> nodeVersions = new ArrayList<>();
+        /** Applied last, because they may name nodes. */
+        private final List<UnaryOperator<Topology>> versionChanges = new ArrayList<>();
 
-    /** Whether the cluster has a Vault server, from which tasks get tokens. */
-    public Builder vault(boolean value) {
-        vault = value;
-        return this;
-    }
+        private Builder() {}
 
-    /** The version of Vault. It does not add Vault to the cluster. */
-    public Builder vaultVersion(String version) {
-        Versions.requireVersion("vault", version);
-        vaultVersion = version;
-        return this;
-    }
-
-    /** Whether each Nomad client keeps its allocations on a disk of 20 GB, which a fault can fill. Needs the kernel's loop devices. */
-    public Builder clientDisks(boolean value) {
-        clientDisks = value;
-        return this;
-    }
-
-    /** Lets the provisioner choose a free network. */
-    public Builder anySubnet() {
-        subnet = Optional.empty();
-        return this;
-    }
-
-    /** The number of nodes that are only Consul servers: 1, 3 or 5. */
-    public Builder consulServers(int count) {
-        return count(Role.CONSUL_SERVER, count);
-    }
-
-    /** The number of nodes that are only Nomad servers: 1, 3 or 5. */
-    public Builder nomadServers(int count) {
-        return count(Role.NOMAD_SERVER, count);
-    }
-
-    /** The number of nodes that are only Nomad clients, outside of groups: 0 to 50. */
-    public Builder nomadClients(int count) {
-        return count(Role.NOMAD_CLIENT, count);
-    }
-
-    /** Names the nodes of a role {@code prefix-0}, {@code prefix-1} and so on; a DNS label of at most 40 characters. */
-    public Builder namePrefix(Role role, String prefix) {
-        nodes.namePrefix(role, prefix);return this;
-    }
-
-    /** The versions of the agents on all nodes. */
-    public Builder versions(Versions value) {
-        versions = requireNonNull(value, "versions");
-        named = Set.of(Agent.values());
-        nodeVersions.clear();
-        versionChanges.clear();
-        return this;
-    }
-
-    /**
-     * The version of one agent; if called again for the same nodes, the last call wins.
-     *
-     * @param version {@code VERSION} for all nodes, {@code ROLE=VERSION} for those of a role, or {@code NODE=VERSION}
-     */
-    public Builder version(Agent agent, String version) {
-        Versions.requireVersion(agent, version.substring(version.indexOf('=') + 1));
-        versionChanges.add(topology -> topology.withVersion(agent, version));
-        return this;
-    }
-
-    /** The factor for Raft's time-outs: 1 (fastest) to 10. */
-    public Builder raftMultiplier(int value) {
-        TopologyRules.requireRaftMultiplier(value);
-        raftMultiplier = value;
-        like = like.map(profiles -> profiles.withRaftMultiplier(value));
-        return this;
-    }
-
-    /** The task drivers of the Nomad clients; at least one. */
-    public Builder drivers(Set<Driver> value) {
-        ValueRules.requireDrivers(value);
-        drivers = EnumSet.copyOf(value);
-        return this;
-    }
-
-    public Builder drivers(Driver... values) {
-        return drivers(Set.copyOf(Arrays.asList(values)));
-    }
-
-    /** Adds your own configuration files; if two files set the same key, the later file wins. */
-    public Builder configuration(ConfigurationFile... values) {
-        files.addAll(List.of(values));
-        return this;
-    }
-
-    /**
-     * Builds the topology. The builder can be used again.
-     *
-     * @throws TopologyException if the number of servers is wrong, two nodes have the same name, or the subnet is too small
-     */
-    public Topology build() {
-        if (!consul && !nomad) {
-            throw new TopologyException("nomad", "Consul, Nomad or both", "neither")
-                    .saying("this leaves out both Consul and Nomad, so there would be no node. Keep one of them.");
+        private Builder(Topology topology) {
+            nodes = new NodeDraft(topology.nodes());
+            consul = topology.hasConsul();
+            nomad = topology.hasNomad();
+            acl = topology.acl();
+            plainApi = topology.plainApi();
+            offline = topology.offline();
+            allow.addAll(topology.allow());
+            connect = topology.connect();
+            vault = topology.vault();
+            clientDisks = topology.clientDisks();
+            vaultVersion = topology.vaultVersion();
+            name = topology.name();
+            datacenter = topology.datacenter();
+            region = topology.region();
+            subnet = topology.subnet();
+            versions = topology.versions();
+            named = topology.named();
+            raftMultiplier = topology.raftMultiplier();
+            drivers = topology.drivers();
+            like = topology.like();
+            files.addAll(topology.configuration());
+            nodeVersions.addAll(topology.nodeVersions());
         }
-        List<NodeSpec> nodes = this.nodes.build(consul, nomad, like);
-        if (nomad && nodes.stream().noneMatch(node -> node.runs(Agent.NOMAD))) {
-            // A file that has forgotten Nomad's servers does not mean Consul alone.
-            TopologyRules.requireCount(Role.NOMAD_SERVER, 0);
+
+        /** Gives the agents the behaviour that another topology has from your files. Does nothing if it has none. */
+        public Builder like(Topology other) {
+            if (other.like().isPresent()) {
+                like = other.like();
+                raftMultiplier = other.raftMultiplier();
+            }
+            return this;
         }
-        Topology topology = new Topology(
-                        name,
-                        datacenter,
-                        region,
-                        subnet,
-                        nodes,
-                        versions,
-                        named,
-                        raftMultiplier,
-                        drivers,
-                        files,
-                        nodeVersions,
-                        acl,
-                        plainApi,
-                        offline,
-                        allow,
-                        connect,
-                        vault,
-                        vaultVersion,
-                        clientDisks,
-                        List.of(),
-                        like);
-        for (UnaryOperator<Topology> change : versionChanges) {
-            topology = change.apply(topology);
+
+        /** The cluster's name: a DNS label of at most 40 characters. */
+        public Builder name(String value) {
+            ValueRules.requireLabel("name", value, ValueRules.LONGEST_NAME);
+            name = value;
+            return this;
         }
-        return topology;
+
+        /** The datacenter of Consul and Nomad: a DNS label. */
+        public Builder datacenter(String value) {
+            ValueRules.requireLabel("datacenter", value, ValueRules.LONGEST_LABEL);
+            datacenter = value;
+            return this;
+        }
+
+        /** The region of Nomad: a DNS label. */
+        public Builder region(String value) {
+            ValueRules.requireLabel("region", value, ValueRules.LONGEST_LABEL);
+            region = value;
+            return this;
+        }
+
+        /** The network of the nodes; without it the provisioner chooses a free one. */
+        public Builder subnet(Subnet value) {
+            subnet = Optional.of(requireNonNull(value, "subnet"));
+            return this;
+        }
+
+        /** Replaces all nodes by those of a layout. Groups and numbers of nodes that are given later come on top, or replace those of nine. */
+        public Builder layout(Layout value) {
+            nodes.layout(value);
+            return this;
+        }
+
+        /** Adds a group of nodes. A cluster with groups does not get the default nine nodes, only those that are stated. */
+        public Builder group(NodeGroup value) {
+            nodes.add(value.nodes());
+            return this;
+        }
+
+        /** Replaces all nodes by these. */
+        public Builder nodes(List<NodeSpec> values) {
+            nodes.clear();
+            nodes.add(values);
+            return this;
+        }
+
+        /** Whether the cluster has Consul. Without it no node runs a Consul agent, and nodes that were only Consul servers are left out. */
+        public Builder consul(boolean value) {
+            consul = value;
+            return this;
+        }
+
+        /** Whether the cluster has Nomad. Without it only the Consul servers are left: three by default, and one in the layout {@code single}. */
+        public Builder nomad(boolean value) {
+            nomad = value;
+            return this;
+        }
+
+        /** Whether Consul and Nomad deny everything that no token allows. The cluster's clients then use the operator's tokens. */
+        public Builder acl(boolean value) {
+            acl = value;
+            return this;
+        }
+
+        /** Whether tasks can also call Consul on port 8500 and Nomad on port 4646 in plain HTTP. */
+        public Builder plainApi(boolean value) {
+            plainApi = value;
+            return this;
+        }
+
+        /** Whether the nodes and their tasks reach nothing but each other, and look up no name outside. The host still reaches them. */
+        public Builder offline(boolean value) {
+            offline = value;
+            return this;
+        }
+
+        /**
+         * Lets tasks reach these hosts, besides their cluster. Each is an IPv4 address, a network such as {@code 192.0.2.0/24}, or a name, which
+         * covers the names below it. {@code all} allows every host. It has no effect on a cluster that is {@linkplain #offline offline}.
+         *
+         * @throws TopologyException if one is none of these
+         */
+        public Builder allow(String... hosts) {
+            allow.addAll(TopologyRules.allowList(List.of(hosts)));
+            return this;
+        }
+
+        /** Whether Consul's service mesh is on, so that jobs can have sidecars and gateways. Needs Consul. */
+        public Builder connect(boolean value) {
+            connect = value;
+            return this;
+        }
+
+        /** Whether the cluster has a Vault server, from which tasks get tokens. */
+        public Builder vault(boolean value) {
+            vault = value;
+            return this;
+        }
+
+        /** The version of Vault. It does not add Vault to the cluster. */
+        public Builder vaultVersion(String version) {
+            Versions.requireVersion("vault", version);
+            vaultVersion = version;
+            return this;
+        }
+
+        /** Whether each Nomad client keeps its allocations on a disk of 20 GB, which a fault can fill. Needs the kernel's loop devices. */
+        public Builder clientDisks(boolean value) {
+            clientDisks = value;
+            return this;
+        }
+
+        /** Lets the provisioner choose a free network. */
+        public Builder anySubnet() {
+            subnet = Optional.empty();
+            return this;
+        }
+
+        /** The number of nodes that are only Consul servers: 1, 3 or 5. */
+        public Builder consulServers(int count) {
+            return count(Role.CONSUL_SERVER, count);
+        }
+
+        /** The number of nodes that are only Nomad servers: 1, 3 or 5. */
+        public Builder nomadServers(int count) {
+            return count(Role.NOMAD_SERVER, count);
+        }
+
+        /** The number of nodes that are only Nomad clients, outside of groups: 0 to 50. */
+        public Builder nomadClients(int count) {
+            return count(Role.NOMAD_CLIENT, count);
+        }
+
+        /** Names the nodes of a role {@code prefix-0}, {@code prefix-1} and so on; a DNS label of at most 40 characters. */
+        public Builder namePrefix(Role role, String prefix) {
+            nodes.namePrefix(role, prefix);
+            return this;
+        }
+
+        /** The versions of the agents on all nodes. */
+        public Builder versions(Versions value) {
+            versions = requireNonNull(value, "versions");
+            named = Set.of(Agent.values());
+            nodeVersions.clear();
+            versionChanges.clear();
+            return this;
+        }
+
+        /**
+         * The version of one agent; if called again for the same nodes, the last call wins.
+         *
+         * @param version {@code VERSION} for all nodes, {@code ROLE=VERSION} for those of a role, or {@code NODE=VERSION}
+         */
+        public Builder version(Agent agent, String version) {
+            Versions.requireVersion(agent, version.substring(version.indexOf('=') + 1));
+            versionChanges.add(topology -> topology.withVersion(agent, version));
+            return this;
+        }
+
+        /** The factor for Raft's time-outs: 1 (fastest) to 10. */
+        public Builder raftMultiplier(int value) {
+            TopologyRules.requireRaftMultiplier(value);
+            raftMultiplier = value;
+            like = like.map(profiles -> profiles.withRaftMultiplier(value));
+            return this;
+        }
+
+        /** The task drivers of the Nomad clients; at least one. */
+        public Builder drivers(Set<Driver> value) {
+            ValueRules.requireDrivers(value);
+            drivers = EnumSet.copyOf(value);
+            return this;
+        }
+
+        public Builder drivers(Driver... values) {
+            return drivers(Set.copyOf(Arrays.asList(values)));
+        }
+
+        /** Adds your own configuration files; if two files set the same key, the later file wins. */
+        public Builder configuration(ConfigurationFile... values) {
+            files.addAll(List.of(values));
+            return this;
+        }
+
+        /**
+         * Builds the topology. The builder can be used again.
+         *
+         * @throws TopologyException if the number of servers is wrong, two nodes have the same name, or the subnet is too small
+         */
+        public Topology build() {
+            if (!consul && !nomad) {
+                throw new TopologyException("nomad", "Consul, Nomad or both", "neither")
+                        .saying("this leaves out both Consul and Nomad, so there would be no node. Keep one of them.");
+            }
+            List<NodeSpec> nodes = this.nodes.build(consul, nomad, like);
+            if (nomad && nodes.stream().noneMatch(node -> node.runs(Agent.NOMAD))) {
+                // A file that has forgotten Nomad's servers does not mean Consul alone.
+                TopologyRules.requireCount(Role.NOMAD_SERVER, 0);
+            }
+            Topology topology = new Topology(
+                    name,
+                    datacenter,
+                    region,
+                    subnet,
+                    nodes,
+                    versions,
+                    named,
+                    raftMultiplier,
+                    drivers,
+                    files,
+                    nodeVersions,
+                    acl,
+                    plainApi,
+                    offline,
+                    allow,
+                    connect,
+                    vault,
+                    vaultVersion,
+                    clientDisks,
+                    List.of(),
+                    like);
+            for (UnaryOperator<Topology> change : versionChanges) {
+                topology = change.apply(topology);
+            }
+            return topology;
+        }
+
+        private Builder count(Role role, int count) {
+            TopologyRules.requireCount(role, count);
+            if (like.isPresent()) {
+                // The number overrides the one that was derived from the agents' files.
+                nodes.remove(role);
+            }
+            nodes.count(role, count);
+            return this;
+        }
     }
-
-private Builder count(Role role, int count) {
-TopologyRules.requireCount(role, count);
-if (like.isPresent()) {
-// The number overrides the one that was derived from the agents' files.
-nodes.remove(role);
-}
-nodes.count(role, count);
-return this;
-}
-}
-
 }

@@ -1,15 +1,14 @@
 package io.nonet.topology;
 
-import java.util.Locale;
-import java.util.List;
-import java.util.HashSet;
 import io.nonet.topology.names.internal.AllowList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 
 /** Checks that the nodes, versions and networks of a topology fit together. Each check throws a {@link TopologyException} that names the broken rule. */
 final class TopologyRules {
 
-    
     /** Five, and two that replace some of them. */
     private static final int MOST_SERVERS = 7;
 
@@ -17,7 +16,6 @@ final class TopologyRules {
     static final String ENGINE_BRIDGE = "172.31.255.0/24";
 
     private TopologyRules() {}
-
 
     static void requireServers(List<NodeSpec> nodes, boolean isRunning) {
         boolean hasConsul = nodes.stream().anyMatch(node -> node.runs(Agent.CONSUL));
@@ -105,8 +103,6 @@ final class TopologyRules {
         }
     }
 
-
-
     /**
      * The values in lower case, sorted and without repeats; only {@link AllowList#ALL} if that is among them.
      *
@@ -128,5 +124,4 @@ final class TopologyRules {
         }
         return host;
     }
-
 }

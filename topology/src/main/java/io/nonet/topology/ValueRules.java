@@ -1,7 +1,8 @@
 package io.nonet.topology;
 
-import java.util.regex.Pattern;
 import java.util.Set;
+import java.util.regex.Pattern;
+
 /** Checks single names and numbers of a topology. Each check throws a {@link TopologyException} that names the broken rule. */
 final class ValueRules {
     static final int MOST_CLIENTS = 50;
@@ -10,7 +11,7 @@ final class ValueRules {
 
     static final int LONGEST_NAME = 40;
 
-private static final Pattern LABEL = Pattern.compile("[a-z0-9]([-a-z0-9]*[a-z0-9])?");
+    private static final Pattern LABEL = Pattern.compile("[a-z0-9]([-a-z0-9]*[a-z0-9])?");
 
     private static final Pattern NAME = Pattern.compile("\\w[\\w.-]{0,127}");
 

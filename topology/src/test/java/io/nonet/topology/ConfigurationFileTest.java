@@ -1,9 +1,9 @@
 package io.nonet.topology;
 
-import io.nonet.topology.settings.internal.ConfigurationFiles;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nonet.topology.settings.internal.ConfigurationFiles;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;

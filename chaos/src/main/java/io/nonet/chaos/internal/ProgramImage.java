@@ -1,7 +1,7 @@
 package io.nonet.chaos.internal;
 
-import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.topology.Driver;
 import java.time.Duration;
@@ -29,7 +29,6 @@ public final class ProgramImage {
         List<String> command = List.of("bash", "-c", MAKE, "bash", image, String.join(" ", programs));
         Parallel.forEach(
                 cluster.topology().nomadClients(Driver.DOCKER),
-                client -> machines.of(client)
-                        .run(Duration.ofMinutes(3), "cannot make the image " + image, command));
+                client -> machines.of(client).run(Duration.ofMinutes(3), "cannot make the image " + image, command));
     }
 }

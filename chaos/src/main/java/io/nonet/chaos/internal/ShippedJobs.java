@@ -1,10 +1,10 @@
 package io.nonet.chaos.internal;
 
-import io.nonet.cluster.internal.Machines;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.topology.Driver;
 import io.nonet.topology.Port;
 import io.nonet.topology.Topology;
@@ -52,8 +52,8 @@ public final class ShippedJobs {
             json.put("NodePool", "all");
         }
         if (driver(topology) == Driver.DOCKER) {
-            String image =
-                    loadImage(cluster, machines, json.findValues("Config").toString().contains("consul kv"));
+            String image = loadImage(
+                    cluster, machines, json.findValues("Config").toString().contains("consul kv"));
             for (JsonNode group : json.path("TaskGroups")) {
                 for (JsonNode task : group.path("Tasks")) {
                     if (task.path("Driver").asText().equals(Driver.RAW_EXEC.label())) {

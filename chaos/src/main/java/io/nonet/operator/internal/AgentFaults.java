@@ -1,9 +1,5 @@
 package io.nonet.operator.internal;
 
-import io.nonet.cluster.internal.running.Procedure;
-import io.nonet.cluster.internal.running.AgentSystems;
-import io.nonet.cluster.internal.ClusterDirectory;
-import io.nonet.cluster.internal.operation.OperationCall;
 import io.nonet.chaos.CpuStarvationFault;
 import io.nonet.chaos.DiskFault;
 import io.nonet.chaos.Fault;
@@ -14,8 +10,12 @@ import io.nonet.chaos.ProcessFault;
 import io.nonet.chaos.ProcessFault.Action;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.NamedNode;
+import io.nonet.cluster.internal.operation.OperationCall;
+import io.nonet.cluster.internal.running.AgentSystems;
 import io.nonet.cluster.internal.running.NodeResolver;
+import io.nonet.cluster.internal.running.Procedure;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
@@ -35,12 +35,18 @@ final class AgentFaults {
 
     /** The faults for some words, each once. */
     static <F extends Fault> List<F> of(
-            Cluster cluster, ClusterDirectory directory, AgentSystems systems, Procedure procedure, List<String> arguments, BiFunction<NamedNode, @Nullable String, F> fault) {
+            Cluster cluster,
+            ClusterDirectory directory,
+            AgentSystems systems,
+            Procedure procedure,
+            List<String> arguments,
+            BiFunction<NamedNode, @Nullable String, F> fault) {
         NodeWords words = NodeWords.of(OperationCall.requireAny(arguments), cluster.topology());
-        return new NodeResolver(cluster, directory, procedure, systems::of).resolve(words.nodes()).stream()
-                .map(node -> fault.apply(node, words.service()))
-                .distinct()
-                .toList();
+        return new NodeResolver(cluster, directory, procedure, systems::of)
+                .resolve(words.nodes()).stream()
+                        .map(node -> fault.apply(node, words.service()))
+                        .distinct()
+                        .toList();
     }
 
     static Fault kill(NamedNode target, @Nullable String service) {

@@ -1,12 +1,10 @@
 package io.nonet.operator.internal;
 
-import io.nonet.cluster.internal.operation.Procedures;
-import io.nonet.operator.Operator;
 import io.nonet.chaos.Fault;
-import io.nonet.chaos.internal.fault.FaultInjector;
 import io.nonet.chaos.Healed;
 import io.nonet.chaos.Injections;
 import io.nonet.chaos.SealFault;
+import io.nonet.chaos.internal.fault.FaultInjector;
 import io.nonet.chaos.link.Effect;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.DrainSpec;
@@ -15,6 +13,8 @@ import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.NodeChanges;
 import io.nonet.cluster.Snapshots;
 import io.nonet.cluster.internal.NamedNode;
+import io.nonet.cluster.internal.operation.Procedures;
+import io.nonet.operator.Operator;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
@@ -96,7 +96,8 @@ record ClusterOperator(Session session) implements Operator {
 
     @Override
     public Injections seal() {
-        return inject(new SealFault(session.cluster().machines().ofVault().node().name()));
+        return inject(
+                new SealFault(session.cluster().machines().ofVault().node().name()));
     }
 
     @Override
@@ -182,7 +183,8 @@ record ClusterOperator(Session session) implements Operator {
 
     @Override
     public Topology upgradeBoth(String consul, String nomad, String... nodes) {
-        return Procedures.installed().upgrade(session, Map.of(Agent.CONSUL, consul, Agent.NOMAD, nomad), List.of(nodes));
+        return Procedures.installed()
+                .upgrade(session, Map.of(Agent.CONSUL, consul, Agent.NOMAD, nomad), List.of(nodes));
     }
 
     @Override
@@ -329,6 +331,13 @@ record ClusterOperator(Session session) implements Operator {
     }
 
     private Injections inject(String[] words, BiFunction<NamedNode, @Nullable String, Fault> fault) {
-        return new Faults(session).inject(AgentFaults.of(session.cluster(), session.cluster().directory(), session.cluster().systems(), session.cluster().procedure(), List.of(words), fault));
+        return new Faults(session)
+                .inject(AgentFaults.of(
+                        session.cluster(),
+                        session.cluster().directory(),
+                        session.cluster().systems(),
+                        session.cluster().procedure(),
+                        List.of(words),
+                        fault));
     }
 }

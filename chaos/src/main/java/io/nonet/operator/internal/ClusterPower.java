@@ -1,13 +1,14 @@
 package io.nonet.operator.internal;
 
-import java.util.List;
-import io.nonet.topology.Agent;
-import io.nonet.cluster.internal.Words;
-import io.nonet.cluster.internal.Parallel;
-import io.nonet.cluster.internal.Machine;
-import io.nonet.cluster.Service;
-import io.nonet.cluster.MachineException;
 import io.nonet.chaos.internal.fault.FaultInjector;
+import io.nonet.cluster.MachineException;
+import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.Words;
+import io.nonet.topology.Agent;
+import java.util.List;
+
 /** Stops a whole cluster, and starts it again. */
 record ClusterPower(Session session) {
     void stop() {
@@ -22,7 +23,8 @@ record ClusterPower(Session session) {
             Parallel.forEach(up, this::stop);
             // The container of a machine whose power was cut still runs.
             Parallel.forEach(session.cluster().machines().allOff(), Machine::powerOff);
-            session.result("Stopped cluster " + session.cluster().name() + ": " + Words.count(up.size(), "machine") + ".");
+            session.result(
+                    "Stopped cluster " + session.cluster().name() + ": " + Words.count(up.size(), "machine") + ".");
             return up;
         });
     }

@@ -1,7 +1,5 @@
 package io.nonet.operator.internal;
 
-import io.nonet.cluster.internal.running.AgentSystems;
-import io.nonet.cluster.internal.operation.OperationCall;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.client.ClientException;
@@ -9,12 +7,14 @@ import io.nonet.client.Member;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.client.nomad.NomadClient;
-import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NoAgreedLeaderException;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.Waiting;
+import io.nonet.cluster.internal.operation.OperationCall;
+import io.nonet.cluster.internal.running.AgentSystem;
+import io.nonet.cluster.internal.running.AgentSystems;
 import io.nonet.observe.Observation.Step;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
@@ -125,7 +125,10 @@ record ClusterWaits(Cluster cluster, AgentSystems systems) {
                 .orElseThrow(() -> new ConditionTimeoutException("Waited over " + OperationCall.RECOVERY.toSeconds()
                         + " s until " + what + " in cluster " + cluster.name() + ". Last seen: " + last.get()));
         return cluster.timeline()
-                .run(Step.waiting("wait until " + what, OperationCall.RECOVERY), wait, e -> String.valueOf(e.getMessage()));
+                .run(
+                        Step.waiting("wait until " + what, OperationCall.RECOVERY),
+                        wait,
+                        e -> String.valueOf(e.getMessage()));
     }
 
     private static <T> Optional<T> within(String what, Duration limit, Supplier<Optional<T>> attempt) {

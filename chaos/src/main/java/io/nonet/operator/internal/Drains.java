@@ -1,9 +1,9 @@
 package io.nonet.operator.internal;
 
 import io.nonet.client.nomad.DrainSpec;
-import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.Words;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;

@@ -1,6 +1,5 @@
 package io.nonet.operator.internal;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.chaos.ActiveFault;
 import io.nonet.chaos.CpuStarvationFault;
 import io.nonet.chaos.Fault;
@@ -8,13 +7,14 @@ import io.nonet.chaos.Injection;
 import io.nonet.chaos.Injections;
 import io.nonet.chaos.MachineFault;
 import io.nonet.chaos.ProcessFault;
-import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.NoAgreedLeaderException;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.ServiceControl;
 import io.nonet.cluster.internal.Words;
+import io.nonet.cluster.internal.running.AgentSystem;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
@@ -130,7 +130,13 @@ record Faults(Session session) {
 
     void restart(List<String> words) {
         Topology topology = cluster().topology();
-        List<Fault> restarts = AgentFaults.of(cluster(), cluster().directory(), cluster().systems(), cluster().procedure(), words, AgentFaults::restart);
+        List<Fault> restarts = AgentFaults.of(
+                cluster(),
+                cluster().directory(),
+                cluster().systems(),
+                cluster().procedure(),
+                words,
+                AgentFaults::restart);
         restarts.forEach(restart -> restart.check(topology));
         long servers = restarts.stream()
                 .filter(restart -> !AgentFaults.isOnlyClient(nodeOf(restart)))
@@ -180,7 +186,13 @@ record Faults(Session session) {
     }
 
     void resume(List<String> words) {
-        List<ProcessFault> pauses = AgentFaults.of(cluster(), cluster().directory(), cluster().systems(), cluster().procedure(), words, AgentFaults::pause);
+        List<ProcessFault> pauses = AgentFaults.of(
+                cluster(),
+                cluster().directory(),
+                cluster().systems(),
+                cluster().procedure(),
+                words,
+                AgentFaults::pause);
         pauses.forEach(this::requireService);
         List<ActiveFault> active = session.injector().active();
         new Healing(session)

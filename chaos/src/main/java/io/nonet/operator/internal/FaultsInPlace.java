@@ -1,19 +1,19 @@
 package io.nonet.operator.internal;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.chaos.ActiveFault;
-import io.nonet.chaos.internal.fault.Drift;
 import io.nonet.chaos.Fault;
-import io.nonet.chaos.internal.fault.FaultInjector;
 import io.nonet.chaos.MachineFault;
 import io.nonet.chaos.ProcessFault;
+import io.nonet.chaos.internal.fault.Drift;
+import io.nonet.chaos.internal.fault.FaultInjector;
 import io.nonet.chaos.link.Scope;
 import io.nonet.chaos.link.Way;
-import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.running.AgentSystem;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.TopologyException;
 import java.util.ArrayList;
@@ -160,8 +160,6 @@ public record FaultsInPlace(List<ActiveFault> faults, List<String> warnings) {
     }
 
     private static Set<Way> ways(Fault fault) {
-        return fault.linkFault()
-                .map(links -> links.partition().ways())
-                .orElse(Set.of());
+        return fault.linkFault().map(links -> links.partition().ways()).orElse(Set.of());
     }
 }

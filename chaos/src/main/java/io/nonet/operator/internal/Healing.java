@@ -1,21 +1,21 @@
 package io.nonet.operator.internal;
 
-import io.nonet.chaos.internal.fault.InjectionGroup;
-import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.chaos.Chaos;
 import io.nonet.chaos.FaultException;
-import io.nonet.chaos.internal.fault.FaultInjector;
 import io.nonet.chaos.Healed;
 import io.nonet.chaos.Injection;
 import io.nonet.chaos.Injections;
+import io.nonet.chaos.internal.fault.FaultInjector;
+import io.nonet.chaos.internal.fault.InjectionGroup;
 import io.nonet.client.ClientException;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NoAgreedLeaderException;
 import io.nonet.cluster.NotReadyException;
 import io.nonet.cluster.internal.UnfinishedOperation;
-import io.nonet.observe.internal.Repair;
 import io.nonet.cluster.internal.Words;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.observe.internal.Repair;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.TopologyException;
 import java.time.Duration;
@@ -145,7 +145,8 @@ record Healing(Session session) {
                         cluster.systems().consul()::restoreTokens);
             }
             if (cluster.topology().vault()) {
-                Repair.perform(cluster.timeline(), "give Nomad its access to Vault again", cluster.clusterVault()::admitNomad);
+                Repair.perform(
+                        cluster.timeline(), "give Nomad its access to Vault again", cluster.clusterVault()::admitNomad);
             }
         } catch (ClientException e) {
             note("Cannot check yet whether the agents' tokens exist: " + e.getMessage());

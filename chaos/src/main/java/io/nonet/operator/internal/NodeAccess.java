@@ -1,11 +1,11 @@
 package io.nonet.operator.internal;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.NodeCopy;
 import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.TopologyException;
 import java.io.IOException;

@@ -1,15 +1,17 @@
 package io.nonet.operator.internal;
 
-import io.nonet.operator.Operator;
-import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.chaos.internal.fault.FaultInjector;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.operator.Operator;
 import java.util.Optional;
+
 /** Lets {@link Operator#on} find the implementation. */
 public final class OperatorFactory implements Operator.Factory {
-@Override
-public Operator on(Cluster any) {
-RunningCluster cluster = RunningCluster.of(any);
-return new ClusterOperator(new Session(cluster, new FaultInjector(cluster), _ -> {}, false, Optional.empty(), true, ClusterOperator::new));
-}
+    @Override
+    public Operator on(Cluster any) {
+        RunningCluster cluster = RunningCluster.of(any);
+        return new ClusterOperator(new Session(
+                cluster, new FaultInjector(cluster), _ -> {}, false, Optional.empty(), true, ClusterOperator::new));
+    }
 }

@@ -1,10 +1,10 @@
 package io.nonet.operator.internal;
 
-import io.nonet.operator.Operator;
 import io.nonet.cluster.CertificateRotation;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.NodeChanges;
 import io.nonet.cluster.internal.UnfinishedOperation;
+import io.nonet.operator.Operator;
 import io.nonet.topology.Agent;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,20 +1,19 @@
 package io.nonet.operator.internal;
 
 import io.nonet.chaos.ActiveFault;
-import io.nonet.cluster.internal.Words;
-import io.nonet.cluster.internal.UnfinishedOperation;
+import io.nonet.chaos.internal.fault.FaultInjector;
 import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.UnfinishedOperation;
+import io.nonet.cluster.internal.Words;
 import io.nonet.cluster.internal.operation.OperationCall;
 import io.nonet.cluster.internal.running.ReadinessCheck;
-import java.util.function.Function;
-import io.nonet.operator.Operator;
 import io.nonet.cluster.internal.running.RunningCluster;
-
-import io.nonet.chaos.internal.fault.FaultInjector;
+import io.nonet.operator.Operator;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The cluster, the listener and the options that all calls of one {@link Operator} share.
@@ -30,7 +29,8 @@ record Session(
         boolean isForced,
         Optional<Duration> faultTime,
         boolean waits,
-Function<Session, Operator> operators) implements OperationCall {
+        Function<Session, Operator> operators)
+        implements OperationCall {
 
     Session reportingTo(Operator.Listener other) {
         return new Session(cluster, injector, other, isForced, faultTime, waits, operators);
@@ -52,9 +52,13 @@ Function<Session, Operator> operators) implements OperationCall {
         return listener instanceof Caller command ? command : new Caller() {};
     }
 
-@Override
-public void indivisibly(Runnable work) { caller().indivisibly(() -> { work.run(); return true; }); }
-
+    @Override
+    public void indivisibly(Runnable work) {
+        caller().indivisibly(() -> {
+            work.run();
+            return true;
+        });
+    }
 
     /** Begins the line of its result with the prefix. */
     void awaitReady(String prefix) {
@@ -66,8 +70,7 @@ public void indivisibly(Runnable work) { caller().indivisibly(() -> { work.run()
     }
 
     private void awaitReady(String prefix, ReadinessCheck readiness) {
-        List<String> others =
-                injector().active().stream().map(ActiveFault::id).toList();
+        List<String> others = injector().active().stream().map(ActiveFault::id).toList();
         if (others.isEmpty()) {
             listener().result(prefix + OperationCall.readyAgain(readiness.heal(OperationCall.RECOVERY)));
         } else {
@@ -82,11 +85,11 @@ public void indivisibly(Runnable work) { caller().indivisibly(() -> { work.run()
      * so, and waits only for the servers that work. After a forced one a leader may be lost for good, which needs no such long wait.
      */
     @Override
-public void awaitAsReadyAsPossible() {
+    public void awaitAsReadyAsPossible() {
         if (!waits()) {
             return;
         }
-        
+
         List<NodeSpec> off = cluster.topology().nodes().stream()
                 .filter(node ->
                         cluster.machines().find(node).filter(Machine::isUp).isEmpty())
@@ -110,19 +113,28 @@ public void awaitAsReadyAsPossible() {
                 .toList();
     }
 
-@Override
-public void result(String line) { listener.result(line); }
+    @Override
+    public void result(String line) {
+        listener.result(line);
+    }
 
-@Override
-public void step(String line) { listener.step(line); }
+    @Override
+    public void step(String line) {
+        listener.step(line);
+    }
 
-@Override
-public void note(String line) { listener.note(line); }
+    @Override
+    public void note(String line) {
+        listener.note(line);
+    }
 
-@Override
-public boolean mayBuild() { return caller().mayBuild(); }
+    @Override
+    public boolean mayBuild() {
+        return caller().mayBuild();
+    }
 
-@Override
-public void following(List<NodeSpec> nodes, Runnable change) { injector.following(nodes, change); }
-
+    @Override
+    public void following(List<NodeSpec> nodes, Runnable change) {
+        injector.following(nodes, change);
+    }
 }

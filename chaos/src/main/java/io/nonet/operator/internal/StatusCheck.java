@@ -1,13 +1,11 @@
 package io.nonet.operator.internal;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import static io.nonet.operator.internal.CheckedStatus.SILENT;
 import static io.nonet.operator.internal.CheckedStatus.UNKNOWN;
 import static io.nonet.operator.internal.FaultsInPlace.named;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.chaos.internal.fault.FaultInjector;
-import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.Lease;
@@ -17,6 +15,8 @@ import io.nonet.cluster.internal.ProvisionedCluster;
 import io.nonet.cluster.internal.UnfinishedOperation;
 import io.nonet.cluster.internal.Votes;
 import io.nonet.cluster.internal.egress.RefusedCalls;
+import io.nonet.cluster.internal.running.AgentSystem;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.operator.internal.CheckedStatus.AgentStatus;
 import io.nonet.operator.internal.CheckedStatus.NodeStatus;
 import io.nonet.topology.Agent;

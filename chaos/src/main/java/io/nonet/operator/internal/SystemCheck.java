@@ -1,8 +1,5 @@
 package io.nonet.operator.internal;
 
-import io.nonet.cluster.internal.running.AgentSystems;
-import io.nonet.cluster.internal.ClusterDirectory;
-import io.nonet.cluster.internal.running.RunningCluster;
 import static io.nonet.operator.internal.CheckedStatus.SILENT;
 import static io.nonet.operator.internal.CheckedStatus.UNKNOWN;
 import static io.nonet.operator.internal.FaultsInPlace.named;
@@ -10,11 +7,14 @@ import static io.nonet.operator.internal.FaultsInPlace.named;
 import io.nonet.chaos.ActiveFault;
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.NodeStub;
-import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NoAgreedLeaderException;
+import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.running.AgentSystem;
+import io.nonet.cluster.internal.running.AgentSystems;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.operator.internal.CheckedStatus.AgentStatus;
 import io.nonet.operator.internal.CheckedStatus.NodeStatus;
 import io.nonet.topology.Agent;
@@ -40,13 +40,14 @@ public final class SystemCheck {
     private static final List<String> HEALTHY = List.of("alive", "ready");
 
     private final Cluster cluster;
-private final ClusterDirectory directory;
+    private final ClusterDirectory directory;
     private final FaultsInPlace faults;
     private final AgentSystem system;
     private final String title;
 
     private SystemCheck(Cluster cluster, ClusterDirectory directory, FaultsInPlace faults, AgentSystem system) {
-        this.cluster = cluster; this.directory = directory;
+        this.cluster = cluster;
+        this.directory = directory;
         this.faults = faults;
         this.system = faults.applyTo(system);
         this.title = system.agent().title();
@@ -57,7 +58,8 @@ private final ClusterDirectory directory;
         return of(cluster, cluster.directory(), cluster.systems(), FaultsInPlace.of(cluster));
     }
 
-    static List<SystemCheck> of(Cluster cluster, ClusterDirectory directory, AgentSystems systems, FaultsInPlace faults) {
+    static List<SystemCheck> of(
+            Cluster cluster, ClusterDirectory directory, AgentSystems systems, FaultsInPlace faults) {
         return systems.all().stream()
                 .map(system -> new SystemCheck(cluster, directory, faults, system))
                 .toList();

@@ -1,11 +1,11 @@
 package io.nonet.operator.internal;
 
-import io.nonet.operator.Operator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.UnfinishedOperation;
+import io.nonet.operator.Operator;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,6 +1,5 @@
 package io.nonet.operator.internal;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.ActiveFault;
@@ -13,6 +12,7 @@ import io.nonet.chaos.link.Effect;
 import io.nonet.chaos.link.Partition;
 import io.nonet.chaos.link.Scope;
 import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cluster.testing.PartialMachine;
 import io.nonet.cluster.testing.StandingCluster;
 import io.nonet.operator.internal.CheckedStatus.AgentStatus;
@@ -118,7 +118,8 @@ class SystemCheckTest {
             active.add(new ActiveFault("f" + (active.size() + 1), fault, Instant.EPOCH, Optional.empty()));
         }
         RunningCluster cluster = StandingCluster.of(folder, UnaskedMachine::new);
-        return SystemCheck.of(cluster, cluster.directory(), cluster.systems(), new FaultsInPlace(active, List.of())).get(0);
+        return SystemCheck.of(cluster, cluster.directory(), cluster.systems(), new FaultsInPlace(active, List.of()))
+                .get(0);
     }
 
     private record UnaskedMachine(NodeSpec node) implements PartialMachine {

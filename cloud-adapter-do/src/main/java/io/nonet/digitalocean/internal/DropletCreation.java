@@ -1,7 +1,6 @@
 package io.nonet.digitalocean.internal;
 
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.digitalocean.internal.NodeDroplet;
 import io.nonet.digitalocean.internal.api.ApiValue.Action;
 import io.nonet.digitalocean.internal.api.ApiValue.Droplet;
 import io.nonet.digitalocean.internal.api.ApiValue.Firewall;

@@ -3,7 +3,6 @@ package io.nonet.digitalocean.internal;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.digitalocean.internal.CancellablePauses;
 import io.nonet.digitalocean.internal.api.ApiValue.Named;
 import io.nonet.digitalocean.internal.api.DigitalOceanException;
 import io.nonet.digitalocean.internal.api.Pauses.Retries;

@@ -1,22 +1,23 @@
 package io.nonet.digitalocean.internal;
 
-import java.util.stream.IntStream;
-import java.util.Optional;
-import java.util.Comparator;
-import io.nonet.topology.Subnet;
-import io.nonet.digitalocean.internal.api.ApiValue.Vpc;
-import io.nonet.digitalocean.internal.api.ApiValue.Region;
-import io.nonet.digitalocean.internal.api.ApiValue.Image;
-import java.util.Map;
-import java.util.List;
-import java.util.LinkedHashMap;
-import java.util.ArrayList;
-import java.time.Instant;
-import java.math.BigDecimal;
-import io.nonet.digitalocean.internal.api.DigitalOceanApi;
-import io.nonet.digitalocean.internal.api.ApiValue.Size;
-import io.nonet.digitalocean.internal.api.ApiValue.Account;
 import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.digitalocean.internal.api.ApiValue.Account;
+import io.nonet.digitalocean.internal.api.ApiValue.Image;
+import io.nonet.digitalocean.internal.api.ApiValue.Region;
+import io.nonet.digitalocean.internal.api.ApiValue.Size;
+import io.nonet.digitalocean.internal.api.ApiValue.Vpc;
+import io.nonet.digitalocean.internal.api.DigitalOceanApi;
+import io.nonet.topology.Subnet;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
 /** Checks a launch against the account's limits and prices, before anything is created. */
 final class PlanCheck {
     /** The API calls that a launch and its removal need if nothing fails; tests allow them 50 each. */
@@ -28,9 +29,7 @@ final class PlanCheck {
     /** The number of /24 ranges from 10.64.0.0 to 10.127.255.0. DigitalOcean uses those from 10.229 up itself. */
     private static final int RANGES = 64 * 256;
 
-
     private PlanCheck() {}
-
 
     /** Checks everything that {@link DigitalOcean#check} promises, by six API calls that create nothing. */
     static Quote check(LaunchPlan plan, DigitalOceanApi api, Instant now) {
@@ -40,7 +39,8 @@ final class PlanCheck {
         }
         if (!plan.expires().isAfter(now)) {
             throw new EnvironmentUnusableException(
-                    "The run " + plan.run() + " expired at " + plan.expires() + ".", "Launch a new one with a longer lifetime.");
+                    "The run " + plan.run() + " expired at " + plan.expires() + ".",
+                    "Launch a new one with a longer lifetime.");
         }
         Account account = api.account();
         requireUnlocked(account);
@@ -54,7 +54,6 @@ final class PlanCheck {
         return quote;
     }
 
-
     private static List<Quote.Line> lines(LaunchPlan plan, List<Size> sizes) {
         Map<String, Size> available = new LinkedHashMap<>();
         // The API leaves droplets with a GPU out of the list by tag, by which a launch follows its own.
@@ -67,7 +66,8 @@ final class PlanCheck {
         counts.forEach((slug, count) -> {
             Size size = available.get(slug);
             if (size == null) {
-                boolean hasGpu = sizes.stream().anyMatch(known -> known.slug().equals(slug) && known.isIn(plan.region()));
+                boolean hasGpu =
+                        sizes.stream().anyMatch(known -> known.slug().equals(slug) && known.isIn(plan.region()));
                 throw new UnavailableChoiceException(
                         (hasGpu ? "size without a GPU in " : "size in ") + plan.region(), available.keySet(), slug);
             }
@@ -75,7 +75,6 @@ final class PlanCheck {
         });
         return lines;
     }
-
 
     private static void requirePrice(LaunchPlan plan, Quote quote) {
         // For the smallest droplets, the minimum charge is higher than the price of an hour.
@@ -89,8 +88,6 @@ final class PlanCheck {
         });
     }
 
-
-
     private static void requireUnlocked(Account account) {
         if (account.status().equals("locked")) {
             String reason = account.statusMessage().isEmpty() ? "no reason given" : account.statusMessage();
@@ -99,7 +96,6 @@ final class PlanCheck {
                     "Contact DigitalOcean's support; a locked account cannot create droplets.");
         }
     }
-
 
     /** If a launch ran out of calls, its droplets could not be removed either. */
     private static void requireCalls(int left) {
@@ -110,7 +106,6 @@ final class PlanCheck {
                     "Wait, or use another token: all programs that use this one share its 5000 calls an hour.");
         }
     }
-
 
     private static void requireRegion(LaunchPlan plan, List<Region> regions) {
         List<String> available = regions.stream()
@@ -123,7 +118,6 @@ final class PlanCheck {
         }
     }
 
-
     private static void requireDroplets(LaunchPlan plan, int limit, int used) {
         int needed = plan.topology().nodes().size();
         if (limit - used < needed) {
@@ -135,7 +129,6 @@ final class PlanCheck {
         }
     }
 
-
     /** The slug of the machine image's Debian release. DigitalOcean retires old images; then it is the oldest newer release. */
     private static String image(LaunchPlan plan, List<Image> images) {
         List<String> available = images.stream()
@@ -146,17 +139,15 @@ final class PlanCheck {
                 .filter(slug -> debian(slug) >= DEBIAN)
                 .min(Comparator.comparingInt(PlanCheck::debian))
                 .orElseThrow(() -> new EnvironmentUnusableException(
-                        "There is no image of Debian " + DEBIAN + " or newer in " + plan.region() + "; available images: "
-                                + String.join(", ", available) + ".",
+                        "There is no image of Debian " + DEBIAN + " or newer in " + plan.region()
+                                + "; available images: " + String.join(", ", available) + ".",
                         "Choose another region."));
     }
-
 
     /** The release of a Debian image; -1 for other images. */
     private static int debian(String slug) {
         return slug.matches("debian-[0-9]{1,3}-x64") ? Integer.parseInt(slug.split("-", -1)[1]) : -1;
     }
-
 
     /** The range of the new VPC. Checks first that the region has a VPC already. */
     private static Subnet range(LaunchPlan plan, List<Vpc> vpcs) {
@@ -164,12 +155,11 @@ final class PlanCheck {
             throw new EnvironmentUnusableException(
                     "There is no VPC in " + plan.region()
                             + " yet. The first one becomes the region's default, which can never be deleted.",
-                    "Create the default VPC first: doctl vpcs create --name default-" + plan.region() + " --region " + plan.region()
-                            + ".");
+                    "Create the default VPC first: doctl vpcs create --name default-" + plan.region() + " --region "
+                            + plan.region() + ".");
         }
         return freeRange(plan, vpcs);
     }
-
 
     /** The topology's subnet, or else a free range. The search starts at a number made from the run's ID. */
     private static Subnet freeRange(LaunchPlan plan, List<Vpc> vpcs) {
@@ -193,9 +183,7 @@ final class PlanCheck {
                         "Delete an unused VPC, or choose a subnet outside this range."));
     }
 
-
     private static Optional<Vpc> overlapping(Subnet range, List<Vpc> vpcs) {
         return vpcs.stream().filter(vpc -> range.overlaps(vpc.ipRange())).findFirst();
     }
-
 }

@@ -1,7 +1,5 @@
 package io.nonet.digitalocean.internal;
 
-import java.util.HashMap;
-import java.util.Map;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.nonet.cluster.EnvironmentUnusableException;
@@ -19,8 +17,10 @@ import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -31,9 +31,8 @@ import java.util.stream.Stream;
  * classes, and is no descendant. The token goes through a pipe, so it is in no file, command line or environment.
  */
 final class ReaperProcess {
-/** The program of the new process, which runs from a copy of the classes. */
-private static final String MAIN_CLASS = ReaperProcess.class.getPackageName() + ".Reaper";
-
+    /** The program of the new process, which runs from a copy of the classes. */
+    private static final String MAIN_CLASS = ReaperProcess.class.getPackageName() + ".Reaper";
 
     /**
      * Starts its arguments with this script's input, and prints their process ID. It reads all input first, since Java closes the pipe
@@ -166,7 +165,6 @@ private static final String MAIN_CLASS = ReaperProcess.class.getPackageName() + 
         return settings;
     }
 
-
     /** In the reaper's JVM: reads what {@link #start} has sent, and sets its system properties. */
     static ApiAccess readSettings(InputStream input) throws IOException {
         Properties settings = new Properties();
@@ -181,5 +179,4 @@ private static final String MAIN_CLASS = ReaperProcess.class.getPackageName() + 
         }
         return ApiAccess.from(variables);
     }
-
 }

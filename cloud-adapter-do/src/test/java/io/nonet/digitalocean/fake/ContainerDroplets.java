@@ -1,11 +1,11 @@
 package io.nonet.digitalocean.fake;
 
-import io.nonet.docker.internal.EngineChoice;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.Lease;
 import io.nonet.cluster.internal.Owner;
 import io.nonet.cluster.internal.ProvisionedCluster;
 import io.nonet.docker.internal.DockerProvisioner;
+import io.nonet.docker.internal.EngineChoice;
 import io.nonet.docker.internal.Labels;
 import io.nonet.topology.Subnet;
 import java.nio.file.Path;

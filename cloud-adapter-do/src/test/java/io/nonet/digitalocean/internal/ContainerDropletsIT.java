@@ -1,6 +1,5 @@
 package io.nonet.digitalocean.internal;
 
-import io.nonet.docker.internal.EngineChoice;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,13 +9,13 @@ import io.nonet.digitalocean.fake.ContainerDroplets;
 import io.nonet.digitalocean.fake.FakeBehavior;
 import io.nonet.digitalocean.fake.FakeDigitalOcean;
 import io.nonet.digitalocean.fake.NeedsContainerDroplets;
-import io.nonet.digitalocean.internal.NodeDroplet;
 import io.nonet.digitalocean.internal.api.ApiValue.Droplet;
 import io.nonet.digitalocean.internal.api.ApiValue.Vpc;
 import io.nonet.digitalocean.internal.api.DigitalOceanApi;
 import io.nonet.digitalocean.internal.api.DigitalOceanApi.DropletOrder;
 import io.nonet.digitalocean.internal.api.DigitalOceanException;
 import io.nonet.digitalocean.internal.api.Pauses;
+import io.nonet.docker.internal.EngineChoice;
 import io.nonet.docker.internal.Labels;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Subnet;

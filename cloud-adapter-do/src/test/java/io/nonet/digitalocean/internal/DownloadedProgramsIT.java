@@ -11,7 +11,6 @@ import io.nonet.digitalocean.fake.ContainerDroplets;
 import io.nonet.digitalocean.fake.FakeBehavior;
 import io.nonet.digitalocean.fake.FakeDigitalOcean;
 import io.nonet.digitalocean.fake.NeedsContainerDroplets;
-import io.nonet.digitalocean.internal.NodeDroplet;
 import io.nonet.digitalocean.internal.api.Pauses;
 import io.nonet.digitalocean.internal.setup.DownloadedPrograms;
 import io.nonet.digitalocean.internal.ssh.OperatorKey;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.digitalocean.fake.TestingTime;
-import io.nonet.digitalocean.internal.CancellablePauses;
 import io.nonet.digitalocean.internal.api.ApiValue.Tag;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -7,7 +7,6 @@ import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.digitalocean.fake.FakeBehavior;
 import io.nonet.digitalocean.fake.FakeDigitalOcean;
 import io.nonet.digitalocean.fake.Trouble;
-import io.nonet.digitalocean.internal.NodeDroplet;
 import io.nonet.digitalocean.internal.api.DigitalOceanException;
 import io.nonet.digitalocean.internal.api.Exchange;
 import io.nonet.digitalocean.internal.api.Exchange.Reply;

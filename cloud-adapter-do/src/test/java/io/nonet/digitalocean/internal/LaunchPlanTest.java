@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.digitalocean.fake.FakeBehavior;
-import io.nonet.digitalocean.internal.UnavailableChoiceException;
 import io.nonet.digitalocean.internal.api.ApiAccess;
 import io.nonet.digitalocean.internal.api.DigitalOceanException;
 import io.nonet.digitalocean.internal.api.HttpExchange;

@@ -1,6 +1,5 @@
 package io.nonet.digitalocean.internal;
 
-import io.nonet.digitalocean.internal.ssh.SshTransport;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
@@ -12,6 +11,7 @@ import io.nonet.digitalocean.internal.ssh.SshAccess;
 import io.nonet.digitalocean.internal.ssh.SshAccess.SshAddress;
 import io.nonet.digitalocean.internal.ssh.SshLink;
 import io.nonet.digitalocean.internal.ssh.SshMachine;
+import io.nonet.digitalocean.internal.ssh.SshTransport;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
@@ -19,8 +19,8 @@ import io.nonet.topology.Versions;
 import io.nonet.topology.config.internal.MachineFile;
 import io.nonet.topology.config.internal.MachineFiles;
 import io.nonet.topology.internal.Addresses;
-import io.nonet.topology.pki.internal.SecretsIssuer;
 import io.nonet.topology.pki.internal.ClusterSecrets;
+import io.nonet.topology.pki.internal.SecretsIssuer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -259,8 +259,8 @@ final class RealDroplet {
 
     /** Runs a shell script, and returns its output in one line. */
     private String run(String script) {
-        ExecResult result =
-                machine.script(SLOW, SshTransport.ENVIRONMENT + "\n" + script, List.of(), InputStream.nullInputStream());
+        ExecResult result = machine.script(
+                SLOW, SshTransport.ENVIRONMENT + "\n" + script, List.of(), InputStream.nullInputStream());
         require(result.succeeded(), "'" + script + "' " + result.ending());
         return String.join(" ", result.stdout().lines().toList());
     }
@@ -273,7 +273,10 @@ final class RealDroplet {
                     .pollInterval(Duration.ofSeconds(2))
                     .until(() -> {
                         ExecResult result = machine.script(
-                                SLOW, SshTransport.ENVIRONMENT + "\n" + script, List.of(), InputStream.nullInputStream());
+                                SLOW,
+                                SshTransport.ENVIRONMENT + "\n" + script,
+                                List.of(),
+                                InputStream.nullInputStream());
                         last[0] = String.join(" ", result.stdout().lines().toList());
                         return last[0].equals(expected);
                     });

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nonet.digitalocean.fake.FakeBehavior;
 import io.nonet.digitalocean.fake.FakeDigitalOcean;
 import io.nonet.digitalocean.fake.TestingTime;
-import io.nonet.digitalocean.internal.NodeDroplet;
 import io.nonet.digitalocean.internal.api.ApiAccess;
 import io.nonet.digitalocean.internal.api.DigitalOceanApi;
 import io.nonet.digitalocean.internal.api.Exchange;

@@ -11,7 +11,6 @@ import io.nonet.digitalocean.fake.FakeBehavior;
 import io.nonet.digitalocean.fake.FakeDigitalOcean.Served;
 import io.nonet.digitalocean.fake.TestingTime;
 import io.nonet.digitalocean.fake.Trouble;
-import io.nonet.digitalocean.internal.NodeDroplet;
 import io.nonet.digitalocean.internal.api.Exchange;
 import io.nonet.digitalocean.internal.api.Exchange.Call;
 import io.nonet.digitalocean.internal.api.Exchange.Reply;

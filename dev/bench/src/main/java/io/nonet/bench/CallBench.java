@@ -1,7 +1,5 @@
 package io.nonet.bench;
 
-import io.nonet.cluster.internal.running.Readiness;
-import io.nonet.cluster.internal.Machines;
 import static io.nonet.scenarios.assertions.NonetAssertions.assertThat;
 import static io.nonet.scenarios.workload.Polling.READY_AGAIN;
 import static io.nonet.scenarios.workload.Polling.await;
@@ -11,15 +9,17 @@ import io.nonet.chaos.Chaos;
 import io.nonet.chaos.Injection;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.Machines;
+import io.nonet.cluster.internal.running.Readiness;
 import io.nonet.junit.NonetExtension;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.ServiceTraffic;
+import io.nonet.support.internal.Resources;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Layout;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
-import io.nonet.support.internal.Resources;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package io.nonet.bench;
 
-import io.nonet.jobs.internal.prepare.JobAdapter;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
@@ -11,11 +10,12 @@ import com.github.difflib.DiffUtils;
 import com.github.difflib.patch.AbstractDelta;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.edit.NotEditableException;
+import io.nonet.jobs.internal.parse.JobSource;
 import io.nonet.jobs.internal.prepare.AdaptedJob;
+import io.nonet.jobs.internal.prepare.JobAdapter;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.JobNeeds;
-import io.nonet.jobs.internal.parse.JobSource;
 import io.nonet.trial.internal.edit.AdviceEditor;
 import java.io.IOException;
 import java.io.OutputStream;

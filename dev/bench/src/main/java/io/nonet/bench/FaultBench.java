@@ -1,6 +1,5 @@
 package io.nonet.bench;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
@@ -14,6 +13,7 @@ import io.nonet.client.nomad.Jobs;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Waiting;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.docker.internal.DockerProvisioner;
 import io.nonet.observe.Timeline;
 import io.nonet.topology.NodeSpec;

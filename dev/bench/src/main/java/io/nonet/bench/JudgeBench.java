@@ -1,12 +1,12 @@
 package io.nonet.bench;
 
-import io.nonet.histories.internal.judge.Judges;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.nonet.histories.internal.history.Histories;
 import io.nonet.histories.internal.history.History;
 import io.nonet.histories.internal.history.Model;
 import io.nonet.histories.internal.judge.Budget;
 import io.nonet.histories.internal.judge.Judgement;
+import io.nonet.histories.internal.judge.Judges;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package io.nonet.bench;
 
-import io.nonet.jobs.internal.model.JobReader;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.model.CheckBlock;
 import io.nonet.jobs.internal.model.GroupBlock;
+import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package io.nonet.scenarios;
 
-import io.nonet.histories.internal.judge.Judges;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -8,6 +7,7 @@ import io.nonet.histories.internal.history.Histories;
 import io.nonet.histories.internal.history.History;
 import io.nonet.histories.internal.history.Model;
 import io.nonet.histories.internal.judge.Budget;
+import io.nonet.histories.internal.judge.Judges;
 import io.nonet.observe.Observation.Request;
 import io.nonet.observe.Observation.RunFinished;
 import io.nonet.observe.Observation.RunStarted;

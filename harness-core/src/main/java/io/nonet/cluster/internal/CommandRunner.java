@@ -1,10 +1,11 @@
 package io.nonet.cluster.internal;
 
-import java.util.List;
-import io.nonet.topology.NodeSpec;
-import io.nonet.cluster.MachineException;
 import io.nonet.cluster.ExecResult;
+import io.nonet.cluster.MachineException;
+import io.nonet.topology.NodeSpec;
 import java.time.Duration;
+import java.util.List;
+
 /** Runs commands on the machine of a node. */
 public interface CommandRunner {
     /**
@@ -36,8 +37,12 @@ public interface CommandRunner {
     NodeSpec node();
 
     /** Runs a line of the shell that is no step of the run, because it has a secret or is of no interest; returns its output. */
-    default String sh(String command) { return run(Duration.ofMinutes(5), "'" + command + "' fails", List.of("sh", "-c", command)); }
+    default String sh(String command) {
+        return run(Duration.ofMinutes(5), "'" + command + "' fails", List.of("sh", "-c", command));
+    }
 
     /** Like {@link #sh}, for a command that may fail. */
-    default ExecResult attempt(String command) { return exec(Duration.ofMinutes(5), List.of("sh", "-c", command)); }
+    default ExecResult attempt(String command) {
+        return exec(Duration.ofMinutes(5), List.of("sh", "-c", command));
+    }
 }

@@ -1,6 +1,5 @@
 package io.nonet.cluster.internal;
 
-import java.util.stream.Collectors;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * The machine of one node: a container or a droplet that runs supervised services.
@@ -136,13 +136,21 @@ public interface Machine extends CommandRunner {
         return Duration.ZERO;
     }
 
-default ServiceControl services() { return new RunitServices(this); }
+    default ServiceControl services() {
+        return new RunitServices(this);
+    }
 
     /** The address of an agent's API, as this host reaches it. */
-    default URI url(Agent agent) { return agent == Agent.CONSUL ? consul() : nomad().orElseThrow(); }
+    default URI url(Agent agent) {
+        return agent == Agent.CONSUL ? consul() : nomad().orElseThrow();
+    }
 
     /** A sentence with the last lines of a log. Without duplicates: an agent that crashes logs the same at each start. */
     default String endOfLog(Service service) {
-        return log(service, 10).lines().filter(line -> !line.isBlank()).distinct().collect(Collectors.joining("\n    ", "Its log ends with:\n    ", ""));
+        return log(service, 10)
+                .lines()
+                .filter(line -> !line.isBlank())
+                .distinct()
+                .collect(Collectors.joining("\n    ", "Its log ends with:\n    ", ""));
     }
 }

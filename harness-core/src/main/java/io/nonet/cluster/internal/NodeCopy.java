@@ -2,9 +2,9 @@ package io.nonet.cluster.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.nonet.observe.files.internal.OwnerOnly;
 import io.nonet.observe.internal.OutputFile;
 import io.nonet.observe.internal.OutputFile.ForeignFileException;
-import io.nonet.observe.files.internal.OwnerOnly;
 import io.nonet.topology.NodeSpec;
 import java.io.IOException;
 import java.io.InputStream;

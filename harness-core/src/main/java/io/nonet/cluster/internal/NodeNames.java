@@ -1,11 +1,13 @@
 package io.nonet.cluster.internal;
 
-import java.util.Collection;
-import java.util.TreeSet;
-import java.util.Set;
-import java.util.List;
-import io.nonet.topology.NodeSpec;
 import static java.util.stream.Collectors.toCollection;
+
+import io.nonet.topology.NodeSpec;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
 /** Names nodes in messages, and in sets that are compared. */
 public final class NodeNames {
     private NodeNames() {}

@@ -53,8 +53,8 @@ public final class NodeReset {
 
     /** Takes note of the machines of a cluster that no test has used yet. */
     public static NodeReset ofNew(Cluster cluster, Machines machines) {
-        return new NodeReset(Parallel.byItem(
-                cluster.topology().nodes(), node -> run(machines.of(node), "entries\n", List.of())));
+        return new NodeReset(
+                Parallel.byItem(cluster.topology().nodes(), node -> run(machines.of(node), "entries\n", List.of())));
     }
 
     /**

@@ -3,11 +3,11 @@ package io.nonet.cluster.internal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.support.internal.Utf8;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.file.TopologyFile;
 import io.nonet.topology.file.TopologyFileException;
-import io.nonet.support.internal.Utf8;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

@@ -19,10 +19,10 @@ import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;
 import io.nonet.topology.internal.Addresses;
-import io.nonet.topology.profiles.internal.AgentProfiles;
-import io.nonet.topology.names.internal.AllowList;
-import io.nonet.topology.profiles.internal.ConsulAccess;
 import io.nonet.topology.internal.LeftOutSettings;
+import io.nonet.topology.names.internal.AllowList;
+import io.nonet.topology.profiles.internal.AgentProfiles;
+import io.nonet.topology.profiles.internal.ConsulAccess;
 import io.nonet.topology.profiles.internal.WithheldSettings;
 import java.util.List;
 import java.util.Map;
@@ -192,36 +192,32 @@ public final class TopologyText {
         try {
             ObjectNode label = JSON.readValue(text, ObjectNode.class);
             return Optional.of(new Topology(
-                            cluster,
-                            label.path("datacenter").asText(),
-                            label.path("region").asText(),
-                            Optional.of(Subnet.parse(label.path("subnet").asText())),
-                            valuesOf(label.path("nodes"))
-                                    .map(TopologyText::node)
-                                    .toList(),
-                            new Versions(
-                                    label.path("consul").asText(),
-                                    label.path("nomad").asText()),
-                            Set.of(JSON.convertValue(label.withArray("named-versions"), Agent[].class)),
-                            label.path("raft-multiplier").asInt(),
-                            Set.of(JSON.convertValue(label.withArray("drivers"), Driver[].class)),
-                            List.of(),
-                            // Empty if there is no such field, as in labels that an older version wrote.
-                            List.of(JSON.convertValue(label.withArray("node-versions"), NodeVersion[].class)),
-                            label.path("acl").asBoolean(),
-                            label.path("plain-api").asBoolean(),
-                            label.path("offline").asBoolean(),
-                            label.has("allow") ? list(label, "allow", String[].class) : unstated,
-                            label.path("connect").asBoolean(),
-                            label.has("vault"),
-                            label.path("vault").asText(Versions.DEFAULT_VAULT),
-                            label.path("client-disks").asBoolean(),
-                            valuesOf(label.path("earlier-nodes"))
-                                    .map(nodes -> valuesOf(nodes)
-                                            .map(TopologyText::node)
-                                            .toList())
-                                    .toList(),
-                            Optional.ofNullable(label.get("like")).map(TopologyText::like)));
+                    cluster,
+                    label.path("datacenter").asText(),
+                    label.path("region").asText(),
+                    Optional.of(Subnet.parse(label.path("subnet").asText())),
+                    valuesOf(label.path("nodes")).map(TopologyText::node).toList(),
+                    new Versions(
+                            label.path("consul").asText(), label.path("nomad").asText()),
+                    Set.of(JSON.convertValue(label.withArray("named-versions"), Agent[].class)),
+                    label.path("raft-multiplier").asInt(),
+                    Set.of(JSON.convertValue(label.withArray("drivers"), Driver[].class)),
+                    List.of(),
+                    // Empty if there is no such field, as in labels that an older version wrote.
+                    List.of(JSON.convertValue(label.withArray("node-versions"), NodeVersion[].class)),
+                    label.path("acl").asBoolean(),
+                    label.path("plain-api").asBoolean(),
+                    label.path("offline").asBoolean(),
+                    label.has("allow") ? list(label, "allow", String[].class) : unstated,
+                    label.path("connect").asBoolean(),
+                    label.has("vault"),
+                    label.path("vault").asText(Versions.DEFAULT_VAULT),
+                    label.path("client-disks").asBoolean(),
+                    valuesOf(label.path("earlier-nodes"))
+                            .map(nodes ->
+                                    valuesOf(nodes).map(TopologyText::node).toList())
+                            .toList(),
+                    Optional.ofNullable(label.get("like")).map(TopologyText::like)));
         } catch (JsonProcessingException | RuntimeException e) {
             return Optional.empty();
         }

@@ -2,13 +2,13 @@ package io.nonet.cluster.internal;
 
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.topology.NodeSpec;
-import io.nonet.topology.versions.internal.Release;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
+import io.nonet.topology.internal.VaultAccess;
+import io.nonet.topology.versions.internal.Release;
+import io.nonet.topology.versions.internal.UpgradeRules;
 import io.nonet.topology.versions.internal.VersionFact;
 import io.nonet.topology.versions.internal.VersionFacts;
-import io.nonet.topology.versions.internal.UpgradeRules;
-import io.nonet.topology.internal.VaultAccess;
 import java.util.List;
 
 /** Refuses versions of Consul and Nomad before a cluster is launched with them, or upgraded to them. */

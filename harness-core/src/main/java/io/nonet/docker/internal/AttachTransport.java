@@ -25,7 +25,9 @@ record AttachTransport(Engine engine, String container) implements Transport {
 
     @Override
     public Session open(List<String> arguments, Duration limit) throws IOException {
-        return EngineSocket.attach(engine.connection.host, engine.connection.tls,
+        return EngineSocket.attach(
+                engine.connection.host,
+                engine.connection.tls,
                 "/containers/" + container + "/attach?stream=1&stdin=1&stdout=1&stderr=1",
                 "",
                 () -> engine.docker.startContainerCmd(container).exec(),

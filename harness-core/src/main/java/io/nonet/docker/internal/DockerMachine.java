@@ -1,6 +1,5 @@
 package io.nonet.docker.internal;
 
-import nonet.internal.com.github.dockerjava.api.model.ContainerNetwork;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
@@ -39,6 +38,7 @@ import nonet.internal.com.github.dockerjava.api.command.InspectContainerResponse
 import nonet.internal.com.github.dockerjava.api.exception.DockerException;
 import nonet.internal.com.github.dockerjava.api.exception.NotFoundException;
 import nonet.internal.com.github.dockerjava.api.model.Container;
+import nonet.internal.com.github.dockerjava.api.model.ContainerNetwork;
 import nonet.internal.com.github.dockerjava.api.model.ContainerPort;
 import nonet.internal.com.github.dockerjava.api.model.NetworkSettings;
 import org.apache.tools.tar.TarInputStream;

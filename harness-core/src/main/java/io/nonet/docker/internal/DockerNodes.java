@@ -18,7 +18,9 @@ import nonet.internal.com.github.dockerjava.api.exception.DockerException;
 record DockerNodes(EngineClusters clusters, Supplier<Preflight> preflight) implements NodeProvisioner, Gateways {
     @Override
     public Addresses addresses(String cluster) {
-        return ClusterResources.find(clusters.engine.docker, cluster).addresses().orElseThrow();
+        return ClusterResources.find(clusters.engine.docker, cluster)
+                .addresses()
+                .orElseThrow();
     }
 
     @Override
@@ -36,7 +38,8 @@ record DockerNodes(EngineClusters clusters, Supplier<Preflight> preflight) imple
         try {
             resources.ports().reserve(clusters.engine, preflight.get().mayShareLoopback(), topology, ports -> {
                 labels.put(Labels.PORTS, ports.label());
-                clusters.engine.docker
+                clusters.engine
+                        .docker
                         .createVolumeCmd()
                         .withName(topology.name() + "-nodes-" + number)
                         .withLabels(labels)
@@ -72,19 +75,25 @@ record DockerNodes(EngineClusters clusters, Supplier<Preflight> preflight) imple
     public Machine move(String cluster, NodeSpec node) {
         String container = MachineContainer.name(cluster, node.name());
         try {
-            if (!clusters.engine.docker
+            if (!clusters.engine
+                    .docker
                     .inspectContainerCmd(container)
                     .exec()
                     .getNetworkSettings()
                     .getNetworks()
                     .isEmpty()) {
-                clusters.engine.docker
+                clusters.engine
+                        .docker
                         .disconnectFromNetworkCmd()
                         .withNetworkId(cluster)
                         .withContainerId(container)
                         .exec();
             }
-            DockerMachine.connect(clusters.engine.docker, container, cluster, addresses(cluster).of(node));
+            DockerMachine.connect(
+                    clusters.engine.docker,
+                    container,
+                    cluster,
+                    addresses(cluster).of(node));
         } catch (DockerException e) {
             throw refused("give " + node.name() + " another address", e);
         }

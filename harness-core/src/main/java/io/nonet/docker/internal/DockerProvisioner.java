@@ -1,6 +1,5 @@
 package io.nonet.docker.internal;
 
-import io.nonet.topology.profiles.internal.AgentProfiles;
 import static java.util.Objects.requireNonNullElse;
 
 import io.nonet.cluster.EnvironmentUnusableException;
@@ -29,6 +28,7 @@ import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;
 import io.nonet.topology.config.internal.MachineFile;
 import io.nonet.topology.internal.Addresses;
+import io.nonet.topology.profiles.internal.AgentProfiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -457,7 +457,9 @@ public final class DockerProvisioner implements Provisioner {
     @Override
     public Optional<ProvisionedCluster> find(String cluster) {
         ClusterResources resources = ClusterResources.find(docker(), cluster);
-        return resources.count() == 0 ? Optional.empty() : Optional.of(clusters().toCluster(resources));
+        return resources.count() == 0
+                ? Optional.empty()
+                : Optional.of(clusters().toCluster(resources));
     }
 
     @Override
@@ -585,13 +587,15 @@ public final class DockerProvisioner implements Provisioner {
     }
 
     /** Connects at the first call. */
-private Engine connected() { return clusters().engine; }
+    private Engine connected() {
+        return clusters().engine;
+    }
 
-private synchronized EngineClusters clusters() {
-if (clusters == null) {
-EngineConnection connection = finder.get();
-clusters = new EngineClusters(new Engine(connection, connection.connect()));
-}
-return clusters;
-}
+    private synchronized EngineClusters clusters() {
+        if (clusters == null) {
+            EngineConnection connection = finder.get();
+            clusters = new EngineClusters(new Engine(connection, connection.connect()));
+        }
+        return clusters;
+    }
 }

@@ -55,5 +55,7 @@ final class Engine {
         }
     }
 
-void dropLink(String container) { Optional.ofNullable(links.remove(container)).ifPresent(ContainerLink::drop); }
+    void dropLink(String container) {
+        Optional.ofNullable(links.remove(container)).ifPresent(ContainerLink::drop);
+    }
 }

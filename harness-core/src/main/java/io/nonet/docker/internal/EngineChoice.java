@@ -1,9 +1,8 @@
 package io.nonet.docker.internal;
 
-import nonet.internal.com.github.dockerjava.api.DockerClient;
-import com.github.dockerjava.transport.DockerHttpClient;
 import static java.util.Objects.requireNonNullElse;
 
+import com.github.dockerjava.transport.DockerHttpClient;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.OperatingSystem;
 import java.nio.file.Path;
@@ -13,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import nonet.internal.com.github.dockerjava.api.DockerClient;
 import org.jspecify.annotations.Nullable;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.dockerclient.TransportConfig;

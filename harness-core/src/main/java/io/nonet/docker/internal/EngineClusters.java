@@ -1,27 +1,29 @@
 package io.nonet.docker.internal;
 
-import java.util.concurrent.ConcurrentHashMap;
-import nonet.internal.com.github.dockerjava.api.model.Container;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.Optional;
-import java.util.Map;
-import java.util.List;
-import java.util.ArrayList;
-import io.nonet.topology.internal.Addresses;
-import io.nonet.topology.Topology;
-import io.nonet.topology.NodeSpec;
-import io.nonet.cluster.internal.ProvisionedCluster;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Lease;
+import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.ProvisionedCluster;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Topology;
+import io.nonet.topology.internal.Addresses;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import nonet.internal.com.github.dockerjava.api.model.Container;
+
 /** The clusters in one engine, as this process reaches them. Thread-safe. */
 final class EngineClusters {
-final Engine engine;
+    final Engine engine;
 
     /** By the id of the cluster's network, since a later cluster may have the same name. */
     private final Map<String, ClusterAccess> clusters = new ConcurrentHashMap<>();
 
-EngineClusters(Engine engine) { this.engine = engine; }
-
+    EngineClusters(Engine engine) {
+        this.engine = engine;
+    }
 
     ClusterAccess access(ClusterResources cluster) {
         String network = cluster.networks().isEmpty()
@@ -35,9 +37,7 @@ EngineClusters(Engine engine) { this.engine = engine; }
     void leave(ClusterResources cluster) {
         access(cluster).close();
         clusters.keySet().removeIf(key -> key.startsWith(cluster.cluster() + " "));
-        cluster.containers()
-                .forEach(container ->
-                        engine.dropLink(container.getId()));
+        cluster.containers().forEach(container -> engine.dropLink(container.getId()));
     }
 
     /** The cluster that these resources belong to. Parts of it may be missing. */
@@ -47,9 +47,11 @@ EngineClusters(Engine engine) { this.engine = engine; }
                 resources.cluster(),
                 topology,
                 resources.lease().map(Lease::renewed),
-                topology.map(known -> machines(resources, known, resources.addresses().orElseThrow()))
+                topology.map(known ->
+                                machines(resources, known, resources.addresses().orElseThrow()))
                         .orElse(List.of()),
-                resources.volumes().stream().anyMatch(volume -> volume.getLabels().containsKey(Labels.COMPLETE)));
+                resources.volumes().stream()
+                        .anyMatch(volume -> volume.getLabels().containsKey(Labels.COMPLETE)));
     }
 
     /** The machines of these containers, in node order. */

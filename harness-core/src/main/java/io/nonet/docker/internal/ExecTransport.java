@@ -26,7 +26,8 @@ record ExecTransport(Engine engine, String container, String before, Duration pi
                 .withAttachStderr(true)
                 .exec()
                 .getId();
-        return EngineSocket.attach(engine.connection.host, engine.connection.tls, "/exec/" + exec + "/start", "{}", () -> {}, limit);
+        return EngineSocket.attach(
+                engine.connection.host, engine.connection.tls, "/exec/" + exec + "/start", "{}", () -> {}, limit);
     }
 
     static List<String> command(String before, List<String> arguments) {

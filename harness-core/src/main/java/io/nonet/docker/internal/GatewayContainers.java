@@ -56,7 +56,8 @@ record GatewayContainers(EngineClusters clusters, Topology topology) {
         String id = Waiting.uninterruptibly(() -> create(name, address));
         boolean isOpen = false;
         try {
-            Streams streams = new ContainerLink(clusters.engine.connection, containerName(name), new AttachTransport(clusters.engine, id))
+            Streams streams = new ContainerLink(
+                            clusters.engine.connection, containerName(name), new AttachTransport(clusters.engine, id))
                     .connect();
             GatewayTunnel tunnel = GatewayTunnel.open(name, streams, "0.0.0.0", port, target);
             admit();
@@ -75,7 +76,8 @@ record GatewayContainers(EngineClusters clusters, Topology topology) {
     private String freeAddress(ClusterResources resources) {
         Addresses addresses = resources.addresses().orElseThrow();
         Set<String> taken = new HashSet<>(addresses.byNode().values());
-        GatewayRules.gateways(resources).forEach(gateway -> taken.add(gateway.getLabels().get(Labels.GATEWAY)));
+        GatewayRules.gateways(resources)
+                .forEach(gateway -> taken.add(gateway.getLabels().get(Labels.GATEWAY)));
         return IntStream.iterate(addresses.subnet().lastHost(), host -> host > 1, host -> host - 1)
                 .mapToObj(addresses.subnet()::address)
                 .filter(address -> !taken.contains(address))
@@ -87,7 +89,8 @@ record GatewayContainers(EngineClusters clusters, Topology topology) {
     }
 
     private String create(String name, String address) {
-        try (CreateContainerCmd create = clusters.engine.docker.createContainerCmd(MachineImage.name(topology.versions()))) {
+        try (CreateContainerCmd create =
+                clusters.engine.docker.createContainerCmd(MachineImage.name(topology.versions()))) {
             AttachTransport.prepare(
                     create,
                     Unconfined.forSignals()
@@ -132,21 +135,25 @@ record GatewayContainers(EngineClusters clusters, Topology topology) {
     /** The engine can read the files of a machine that is off. Writing them back marks them anew. */
     private String unmarkedRules(Machine machine) {
         String id = ((InContainer) machine).id();
-        try (var archive = new TarInputStream(
-                clusters.engine.docker.copyArchiveFromContainerCmd(id, GatewayRules.RULES).exec())) {
+        try (var archive = new TarInputStream(clusters.engine
+                .docker
+                .copyArchiveFromContainerCmd(id, GatewayRules.RULES)
+                .exec())) {
             archive.getNextEntry();
             return new String(archive.readAllBytes(), UTF_8)
                     .lines()
                     .filter(line -> !line.endsWith(GatewayRules.MARK))
                     .collect(Collectors.joining("\n", "", "\n"));
         } catch (IOException | DockerException e) {
-            throw new MachineException(machine.node().name(), "cannot read " + GatewayRules.RULES + ": " + e.getMessage(), e);
+            throw new MachineException(
+                    machine.node().name(), "cannot read " + GatewayRules.RULES + ": " + e.getMessage(), e);
         }
     }
 
     void removeAll() {
         Parallel.forEach(
-                GatewayRules.gateways(ClusterResources.find(clusters.engine.docker, topology.name())).toList(),
+                GatewayRules.gateways(ClusterResources.find(clusters.engine.docker, topology.name()))
+                        .toList(),
                 gateway -> Removal.ofContainer(clusters.engine.docker, gateway.getId()));
         admit();
     }

@@ -1,21 +1,20 @@
 package io.nonet.docker.internal;
 
-import nonet.internal.com.github.dockerjava.api.model.Container;
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
-import nonet.internal.com.github.dockerjava.api.DockerClient;
-import java.util.function.Supplier;
-import java.util.List;
-import io.nonet.topology.internal.Egress;
 import io.nonet.topology.config.internal.MachineFile;
+import io.nonet.topology.internal.Egress;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import nonet.internal.com.github.dockerjava.api.DockerClient;
+import nonet.internal.com.github.dockerjava.api.model.Container;
+
 /** Keeps a node's packet filter open for the containers that lead to a test's own servers. */
 final class GatewayRules {
     static final String MARK = " # exposed";
 
-
     /** A node loads this file at each start of its service {@code link}. */
     static final String RULES = "/etc/nonet/link/rules.nft";
-
 
     private GatewayRules() {}
 

@@ -293,7 +293,8 @@ public final class HostImages implements AutoCloseable {
             }
             long bytes = downloaded.values().stream().mapToLong(Long::longValue).sum();
             long unpacked = isUnpacked.values().stream().filter(is -> is).count();
-            return ImageArchive.megabytes(bytes) + " downloaded, " + unpacked + " of " + isUnpacked.size() + " layers unpacked";
+            return ImageArchive.megabytes(bytes) + " downloaded, " + unpacked + " of " + isUnpacked.size()
+                    + " layers unpacked";
         }
     }
 }

@@ -30,8 +30,7 @@ public final class ImageArchive {
      *
      * @throws IOException if the archive breaks off, whatever the reader makes of that
      */
-    static void read(InputStream archive, Consumer<String> progress, ArchiveReader reader)
-            throws IOException {
+    static void read(InputStream archive, Consumer<String> progress, ArchiveReader reader) throws IOException {
         Watched watched = new Watched(archive, progress);
         try {
             reader.read(watched);

@@ -270,7 +270,8 @@ public final class ImageStore {
         try (DockerClient _ = engine.docker) {
             return work.apply(engine);
         } catch (DockerException | IOException e) {
-            throw new MachineException(StoreContainer.NAME, String.valueOf(e.getMessage()).strip(), e);
+            throw new MachineException(
+                    StoreContainer.NAME, String.valueOf(e.getMessage()).strip(), e);
         }
     }
 }

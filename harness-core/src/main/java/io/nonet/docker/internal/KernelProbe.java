@@ -1,6 +1,5 @@
 package io.nonet.docker.internal;
 
-import io.nonet.topology.internal.NodeRendering;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.internal.Sha256;
@@ -9,6 +8,7 @@ import io.nonet.topology.Driver;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import io.nonet.topology.internal.Components;
+import io.nonet.topology.internal.NodeRendering;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -96,8 +96,7 @@ record KernelProbe(DockerClient docker, Info engine, String image, Path cache) {
         HostConfig host = Unconfined.host(needed.toArray(Capability[]::new)).withNetworkMode("none");
         // A client of the default topology has each kind of rule that any node has.
         Topology usual = Topology.nineNodes();
-        String rules = NodeRendering.packetFilter(usual, usual.nomadClients().getFirst())
-                + OF_FAULTS;
+        String rules = NodeRendering.packetFilter(usual, usual.nomadClients().getFirst()) + OF_FAULTS;
         try (TemporaryContainer container = TemporaryContainer.create(
                 docker,
                 image,

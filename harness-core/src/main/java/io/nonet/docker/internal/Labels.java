@@ -21,7 +21,6 @@ public final class Labels {
     /** The label with the name under which an image was built. */
     static final String NAME = "nonet.image";
 
-
     public static final String CLUSTER = "nonet.cluster";
     static final String NODE = "nonet.node";
     static final String ROLE = "nonet.role";

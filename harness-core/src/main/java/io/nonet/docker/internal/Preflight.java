@@ -5,11 +5,11 @@ import static java.util.Objects.requireNonNullElse;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
-import io.nonet.topology.versions.internal.Release;
 import io.nonet.topology.Topology;
-import io.nonet.topology.versions.internal.VersionFacts;
 import io.nonet.topology.internal.Components;
 import io.nonet.topology.names.internal.LinuxCapabilities;
+import io.nonet.topology.versions.internal.Release;
+import io.nonet.topology.versions.internal.VersionFacts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -102,7 +102,8 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root, Pa
         if (all.values().stream().anyMatch(requirement -> requirement.state() == Requirement.State.MISSING)) {
             all.put(
                     Requirement.KERNEL,
-                    Requirement.unknown(Requirement.KERNEL, "not checked: that takes the image, and an engine that can run it"));
+                    Requirement.unknown(
+                            Requirement.KERNEL, "not checked: that takes the image, and an engine that can run it"));
         } else {
             new KernelProbe(docker, engine, image.found(), cache)
                     .check(topology, trustsCache)
@@ -125,8 +126,8 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root, Pa
         }
         Stream<Requirement> ofHost = engineProcess()
                 .map(process -> Stream.of(capabilities(topology, process), diskSpace(engine)))
-                .orElseGet(() ->
-                        Stream.of(Requirement.CAPABILITIES, DISK).map(subject -> Requirement.unknown(subject, NOT_ON_THIS_HOST)));
+                .orElseGet(() -> Stream.of(Requirement.CAPABILITIES, DISK)
+                        .map(subject -> Requirement.unknown(subject, NOT_ON_THIS_HOST)));
         return Stream.of(Stream.of(type, controlGroups(engine, hasClients)), ofHost, neighbours(topology).stream())
                 .flatMap(part -> part)
                 .toList();

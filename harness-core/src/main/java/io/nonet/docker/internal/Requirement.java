@@ -12,7 +12,6 @@ public record Requirement(String subject, State state, String found, String reme
 
     static final String CAPABILITIES = "capabilities";
 
-
     public enum State {
         MET,
         /** This process cannot check it; a launch will show whether it is met. */

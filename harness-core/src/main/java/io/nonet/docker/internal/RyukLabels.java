@@ -1,8 +1,9 @@
 package io.nonet.docker.internal;
 
-import org.testcontainers.DockerClientFactory;
-import java.util.Map;
 import java.util.HashMap;
+import java.util.Map;
+import org.testcontainers.DockerClientFactory;
+
 /** The labels by which Testcontainers' Ryuk finds what this process has made. */
 final class RyukLabels {
     private RyukLabels() {}

@@ -1,7 +1,5 @@
 package io.nonet.docker.internal;
 
-import io.nonet.cluster.internal.Machines;
-import io.nonet.cluster.internal.Provisioner;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.Cluster;
@@ -9,6 +7,8 @@ import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.Capability;
 import io.nonet.cluster.internal.FileArchive;
 import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.Machines;
+import io.nonet.cluster.internal.Provisioner;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.stream.internal.RemoteSockets;
 import io.nonet.topology.config.internal.MachineFile;
@@ -72,13 +72,21 @@ public final class SideContainer implements AutoCloseable {
      *     or a port does not accept connections within 30 s
      */
     public static SideContainer start(
-            Cluster cluster, Provisioner provisioner, Machines machines, String name, List<MachineFile> files, List<String> command, int... ports) {
+            Cluster cluster,
+            Provisioner provisioner,
+            Machines machines,
+            String name,
+            List<MachineFile> files,
+            List<String> command,
+            int... ports) {
         String image = MachineImage.name(cluster.topology().versions());
         return start(cluster, provisioner, machines, name, image, files, command, Unconfined.forSignals(), ports);
     }
 
     private static SideContainer start(
-            Cluster cluster, Provisioner provisioner, Machines machines,
+            Cluster cluster,
+            Provisioner provisioner,
+            Machines machines,
             String name,
             String image,
             List<MachineFile> files,
@@ -119,7 +127,13 @@ public final class SideContainer implements AutoCloseable {
      * @throws EnvironmentUnusableException as {@link #start} does
      */
     public static SideContainer startConfined(
-            Cluster cluster, Provisioner provisioner, Machines machines, String name, Optional<String> image, List<MachineFile> files, List<String> command) {
+            Cluster cluster,
+            Provisioner provisioner,
+            Machines machines,
+            String name,
+            Optional<String> image,
+            List<MachineFile> files,
+            List<String> command) {
         String nodes = machines.all().stream().map(Machine::address).collect(Collectors.joining(", "));
         List<String> confined = new ArrayList<>(List.of(
                 "sh",
@@ -131,7 +145,14 @@ public final class SideContainer implements AutoCloseable {
         var host =
                 Unconfined.forSignals().withCapAdd(nonet.internal.com.github.dockerjava.api.model.Capability.NET_ADMIN);
         return start(
-                cluster, provisioner, machines, name, image.orElse(MachineImage.name(cluster.topology().versions())), files, confined, host);
+                cluster,
+                provisioner,
+                machines,
+                name,
+                image.orElse(MachineImage.name(cluster.topology().versions())),
+                files,
+                confined,
+                host);
     }
 
     /** Returns its address on the cluster's network. */

@@ -25,7 +25,6 @@ import nonet.internal.com.github.dockerjava.api.model.Image;
 final class StoreContainer implements AutoCloseable {
     static final String NAME = "the image store";
 
-
     /** Another container may have the lock while it deletes gigabytes. */
     static final Duration LIMIT = Duration.ofMinutes(10);
 
@@ -93,9 +92,7 @@ final class StoreContainer implements AutoCloseable {
 
     private static MachineException failure(String problem, Throwable cause) {
         return new MachineException(
-                NAME,
-                problem + ": " + String.valueOf(cause.getMessage()).strip(),
-                cause);
+                NAME, problem + ": " + String.valueOf(cause.getMessage()).strip(), cause);
     }
 
     @Override

@@ -1,10 +1,10 @@
 package io.nonet.docker.internal;
 
-import java.io.InputStream;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.internal.Owner;
 import io.nonet.cluster.internal.ShutdownHook;
+import java.io.InputStream;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;

@@ -1,14 +1,14 @@
 package io.nonet.junit.internal;
 
-import org.awaitility.core.TerminalFailureException;
-import java.util.stream.Collectors;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
+import org.awaitility.core.TerminalFailureException;
 
 /**
  * Rewords Awaitility's message for a time-out, which names lambdas and classes.

@@ -1,7 +1,5 @@
 package io.nonet.junit.internal;
 
-import java.util.stream.Stream;
-import java.util.Objects;
 import io.nonet.observe.Observation.TestEnded;
 import io.nonet.observe.Redaction;
 import io.nonet.observe.Verdict;
@@ -10,10 +8,12 @@ import java.io.StringWriter;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.opentest4j.TestAbortedException;
 
@@ -27,7 +27,6 @@ public record TestFailure(String test, Class<?> testClass, Throwable thrown) {
 
     /** Causes may form a cycle. */
     private static final int MOST_CAUSES = 10;
-
 
     /** The frames between a test and the build tool, which are the same for all tests. */
     private static final Pattern OF_THE_RUNNER = Pattern.compile(

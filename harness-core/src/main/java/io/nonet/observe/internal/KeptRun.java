@@ -1,10 +1,10 @@
 package io.nonet.observe.internal;
 
-import io.nonet.observe.files.internal.RunFileException;
-import io.nonet.observe.files.internal.OwnerOnly;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Observations;
 import io.nonet.observe.TimedObservation;
+import io.nonet.observe.files.internal.OwnerOnly;
+import io.nonet.observe.files.internal.RunFileException;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package io.nonet.observe.internal;
 
-import io.nonet.observe.files.internal.OwnerOnly;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
+import io.nonet.observe.files.internal.OwnerOnly;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,12 +1,12 @@
 package io.nonet.observe.internal;
 
-import io.nonet.observe.files.internal.RunFileException;
-import io.nonet.observe.files.internal.OwnerOnly;
-import io.nonet.support.internal.FileErrors;
 import io.nonet.observe.Observation.RunFinished;
 import io.nonet.observe.Observation.RunStarted;
 import io.nonet.observe.ObservationListener;
 import io.nonet.observe.TimedObservation;
+import io.nonet.observe.files.internal.OwnerOnly;
+import io.nonet.observe.files.internal.RunFileException;
+import io.nonet.support.internal.FileErrors;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;

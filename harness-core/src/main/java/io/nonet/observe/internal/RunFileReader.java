@@ -1,7 +1,5 @@
 package io.nonet.observe.internal;
 
-import io.nonet.observe.files.internal.RunFileException;
-import io.nonet.support.internal.FileErrors;
 import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.nonet.observe.Freshness;
@@ -15,6 +13,8 @@ import io.nonet.observe.Observation.Step;
 import io.nonet.observe.ObservationListener;
 import io.nonet.observe.Observations;
 import io.nonet.observe.TimedObservation;
+import io.nonet.observe.files.internal.RunFileException;
+import io.nonet.support.internal.FileErrors;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

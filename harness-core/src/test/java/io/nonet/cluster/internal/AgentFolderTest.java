@@ -1,6 +1,5 @@
 package io.nonet.cluster.internal;
 
-import io.nonet.topology.profiles.internal.FolderReader;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +9,7 @@ import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.internal.Addresses;
 import io.nonet.topology.internal.EffectiveSettings;
+import io.nonet.topology.profiles.internal.FolderReader;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -56,7 +56,8 @@ class AgentFolderTest {
                     .hasMessageContainingAll("ours/" + name, cause, "as UTF-8");
             Files.move(file, Files.createDirectories(folder.resolve("tests")).resolve(name));
         }
-        assertThat(FolderReader.installed().read(folder, "ours", List.of()).nomadServers()).hasSize(1);
+        assertThat(FolderReader.installed().read(folder, "ours", List.of()).nomadServers())
+                .hasSize(1);
     }
 
     @Test
@@ -64,7 +65,8 @@ class AgentFolderTest {
         Files.writeString(folder.resolve("nomad.hcl.j2"), AGENT);
         Files.writeString(folder.resolve("package.json"), "\uFEFF{\"scripts\": {}}");
         Files.writeString(folder.resolve("values.yml"), "\uFEFFa: b\r\n");
-        assertThat(FolderReader.installed().read(folder, "ours", List.of()).nomadServers()).hasSize(1);
+        assertThat(FolderReader.installed().read(folder, "ours", List.of()).nomadServers())
+                .hasSize(1);
 
         Files.writeString(folder.resolve("nomad.hcl"), "\uFEFF" + AGENT);
         assertThatThrownBy(() -> FolderReader.installed().read(folder, "ours", List.of()))

@@ -9,7 +9,6 @@ import io.nonet.topology.NodeGroup;
 import io.nonet.topology.Role;
 import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
-import io.nonet.topology.Topology;
 import io.nonet.topology.internal.Addresses;
 import java.util.List;
 import org.junit.jupiter.api.Test;

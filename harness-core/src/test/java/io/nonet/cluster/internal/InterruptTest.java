@@ -1,11 +1,11 @@
 package io.nonet.cluster.internal;
 
-import io.nonet.cluster.internal.running.Procedure;
-import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.cluster.Cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.running.Procedure;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cluster.testing.PartialMachine;
 import io.nonet.cluster.testing.StandingCluster;
 import io.nonet.topology.NodeSpec;

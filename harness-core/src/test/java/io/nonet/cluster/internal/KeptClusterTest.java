@@ -1,17 +1,17 @@
 package io.nonet.cluster.internal;
 
-import io.nonet.cluster.testing.SilentLaunch;
-import io.nonet.cluster.internal.launch.LaunchRequest;
-import io.nonet.cluster.internal.launch.ExistingClusters;
-import io.nonet.cluster.MachineException;
-import io.nonet.cluster.EnvironmentUnusableException;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.MachineException;
+import io.nonet.cluster.internal.launch.ExistingClusters;
+import io.nonet.cluster.internal.launch.LaunchRequest;
 import io.nonet.cluster.testing.PartialMachine;
 import io.nonet.cluster.testing.PartialProvisioner;
+import io.nonet.cluster.testing.SilentLaunch;
 import io.nonet.observe.Timeline;
 import io.nonet.topology.Layout;
 import io.nonet.topology.NodeSpec;
@@ -104,7 +104,12 @@ class KeptClusterTest {
         recordFault("process");
         engine.holds = Optional.of(cluster("next", true));
 
-        assertThatThrownBy(() -> SilentLaunch.launch(launcher(), SINGLE, LaunchRequest.Purpose.KEPT, Duration.ofMinutes(1), Timeline.start(Clock.systemUTC())))
+        assertThatThrownBy(() -> SilentLaunch.launch(
+                        launcher(),
+                        SINGLE,
+                        LaunchRequest.Purpose.KEPT,
+                        Duration.ofMinutes(1),
+                        Timeline.start(Clock.systemUTC())))
                 .hasMessageContaining("kept was removed");
         assertThat(engine.holds).isPresent();
         assertThat(directory().faults()).exists();

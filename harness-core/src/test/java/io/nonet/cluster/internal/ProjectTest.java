@@ -1,10 +1,10 @@
 package io.nonet.cluster.internal;
 
-import io.nonet.cluster.internal.launch.ExistingClusters;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.internal.launch.ExistingClusters;
 import io.nonet.cluster.testing.PartialProvisioner;
 import java.io.IOException;
 import java.nio.file.Files;

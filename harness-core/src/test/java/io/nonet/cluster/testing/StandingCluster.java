@@ -1,18 +1,18 @@
 package io.nonet.cluster.testing;
 
-import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.cluster.internal.launch.ExistingClusters;
 import io.nonet.cluster.internal.Access;
 import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.ProvisionedCluster;
+import io.nonet.cluster.internal.launch.ExistingClusters;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.observe.Timeline;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
 import io.nonet.topology.internal.Addresses;
-import io.nonet.topology.pki.internal.SecretsIssuer;
 import io.nonet.topology.pki.internal.ClusterSecrets;
+import io.nonet.topology.pki.internal.SecretsIssuer;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Optional;
@@ -44,11 +44,10 @@ public final class StandingCluster {
     }
 
     /** The same, with other settings or versions for the nine nodes. */
-    public static RunningCluster of(Topology topology, Path folder, Function<NodeSpec, Machine> machines, LongSupplier nanos) {
+    public static RunningCluster of(
+            Topology topology, Path folder, Function<NodeSpec, Machine> machines, LongSupplier nanos) {
         ClusterDirectory.of(folder, TOPOLOGY.name()).write(new Access(SECRETS.caCertificatePem(), SECRETS.operator()));
-        return new ExistingClusters(
-                        new Found(topology, machines),
-                        Clock.systemUTC(), folder)
+        return new ExistingClusters(new Found(topology, machines), Clock.systemUTC(), folder)
                 .attach(TOPOLOGY.name(), new Timeline(Clock.systemUTC(), nanos));
     }
 

@@ -1,6 +1,5 @@
 package io.nonet.observe.internal;
 
-import io.nonet.observe.files.internal.RunFileException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -16,6 +15,7 @@ import io.nonet.observe.Samples;
 import io.nonet.observe.TimedObservation;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.Verdict;
+import io.nonet.observe.files.internal.RunFileException;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;

@@ -1,11 +1,11 @@
 package io.nonet.jobs.internal;
 
-import io.nonet.cluster.internal.Machines;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.nonet.client.ClientException;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.internal.ServiceControl;
 import io.nonet.topology.NodeSpec;
 

@@ -2,13 +2,13 @@ package io.nonet.jobs.internal;
 
 import static io.nonet.observe.Observation.AllocationChanged.REMOVED;
 
-import io.nonet.cluster.internal.RepeatedWork;
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.Deployment;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.RepeatedWork;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Observation.AllocationChanged;
 import io.nonet.observe.Observation.DeploymentChanged;

@@ -1,7 +1,7 @@
 package io.nonet.scenarios.assertions;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.ServiceTraffic;
 
@@ -21,7 +21,9 @@ public final class NonetAssertions {
     private NonetAssertions() {}
 
     public static ClusterAssert assertThat(Cluster actual) {
-        return new ClusterAssert(actual, cluster -> RunningCluster.of(cluster).readiness().check().problems());
+        return new ClusterAssert(
+                actual,
+                cluster -> RunningCluster.of(cluster).readiness().check().problems());
     }
 
     public static RunningJobAssert assertThat(RunningJob actual) {

@@ -1,13 +1,11 @@
 package io.nonet.scenarios.assertions;
 
-import io.nonet.jobs.internal.running.SubmittedJob;
-import io.nonet.jobs.internal.running.ClusterJob;
-import io.nonet.cluster.internal.running.RunningCluster;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.Evaluation;
 import io.nonet.client.nomad.TaskState;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.jobs.internal.health.ClientView;
 import io.nonet.jobs.internal.health.EarlyExitCheck;
 import io.nonet.jobs.internal.health.JobVersion;
@@ -17,6 +15,8 @@ import io.nonet.jobs.internal.health.PoststartTasks;
 import io.nonet.jobs.internal.health.Uptime;
 import io.nonet.jobs.internal.model.EventType;
 import io.nonet.jobs.internal.model.GroupBlock;
+import io.nonet.jobs.internal.running.ClusterJob;
+import io.nonet.jobs.internal.running.SubmittedJob;
 import io.nonet.scenarios.workload.AllocationHealth;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
@@ -103,19 +103,23 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
     }
 
     private List<AllocationHealth> health(JobVersion version) {
-        return new ClusterJob(actual.cluster(), version.spec(), version.model()).health().stream()
-                .map(one -> new AllocationHealth(
-                        one.allocation(),
-                        Stream.concat(version.otherVersion(one.allocation()).stream(), one.shortcomings().stream())
-                                .toList()))
-                .toList();
+        return new ClusterJob(actual.cluster(), version.spec(), version.model())
+                .health().stream()
+                        .map(one -> new AllocationHealth(
+                                one.allocation(),
+                                Stream.concat(
+                                                version.otherVersion(one.allocation()).stream(),
+                                                one.shortcomings().stream())
+                                        .toList()))
+                        .toList();
     }
 
     /** Returns what the allocations have yet to prove. */
     private Optional<String> requireHealthyNow(JobVersion version, int count, Uptime uptime) {
         List<AllocationHealth> byAgents = health(version);
         ClientView view = new ClientView(
-                actual.cluster(), cluster().machines(),
+                actual.cluster(),
+                cluster().machines(),
                 version.model(),
                 byAgents.stream().map(AllocationHealth::allocation).toList());
         // A task may serve for seconds before Nomad knows that it has started, as during an election.
@@ -345,7 +349,8 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
                     .until(() -> {
                         List<Evaluation> evaluations = version.history().evaluations();
                         List<Allocation> all = actual.allocations();
-                        ClientView view = new ClientView(actual.cluster(), cluster().machines(), version.model(), all);
+                        ClientView view =
+                                new ClientView(actual.cluster(), cluster().machines(), version.model(), all);
                         List<Overlap> overlaps = Overlaps.of(actual.cluster(), version, all, view);
                         Optional<String> unknown = Overlaps.openQuestion(evaluations, all, view);
                         found.set(overlaps);
@@ -455,5 +460,7 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
                         allocation.desiredStatus());
     }
 
-private RunningCluster cluster() { return SubmittedJob.of(actual).cluster(); }
+    private RunningCluster cluster() {
+        return SubmittedJob.of(actual).cluster();
+    }
 }

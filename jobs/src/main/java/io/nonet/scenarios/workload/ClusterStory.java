@@ -1,7 +1,5 @@
 package io.nonet.scenarios.workload;
 
-import io.nonet.support.internal.Resources;
-import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.chaos.Fault;
 import io.nonet.chaos.Injection;
 import io.nonet.chaos.internal.ShippedJobs;
@@ -9,9 +7,11 @@ import io.nonet.chaos.link.Partition;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.junit.Story;
 import io.nonet.observe.Bound;
 import io.nonet.operator.Operator;
+import io.nonet.support.internal.Resources;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
@@ -99,7 +99,10 @@ public interface ClusterStory {
     /** One of the jobs in this artifact, such as {@code web}, for the datacenters, pools and drivers of the cluster's clients. */
     default JobSpec shipped(String job) {
         String text = Resources.text(ClusterStory.class, "/jobs/" + job + ".nomad");
-return ShippedJobs.fit(cluster().nomad().jobs().parse(text, false), cluster(), RunningCluster.of(cluster()).machines());
+        return ShippedJobs.fit(
+                cluster().nomad().jobs().parse(text, false),
+                cluster(),
+                RunningCluster.of(cluster()).machines());
     }
 
     /** Runs a job as a step; see {@link RunningJob#run(Cluster, JobSpec)}. */
@@ -109,7 +112,9 @@ return ShippedJobs.fit(cluster().nomad().jobs().parse(text, false), cluster(), R
 
     /** Waits until the cluster is ready. Nonet repairs it only if it does not heal by itself, and then warns. */
     default void awaitReady() {
-        step("wait until the cluster is ready", () -> RunningCluster.of(cluster()).readiness().check().heal(Polling.READY_AGAIN));
+        step(
+                "wait until the cluster is ready",
+                () -> RunningCluster.of(cluster()).readiness().check().heal(Polling.READY_AGAIN));
     }
 
     /** This moment of the timeline, in nanoseconds. */

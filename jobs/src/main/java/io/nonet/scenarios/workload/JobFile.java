@@ -1,11 +1,11 @@
 package io.nonet.scenarios.workload;
 
-import io.nonet.jobs.internal.input.Maps;
 import static java.util.Objects.requireNonNull;
 
-import io.nonet.support.internal.FileErrors;
+import io.nonet.jobs.internal.input.Maps;
 import io.nonet.jobs.internal.input.ParserLimits;
 import io.nonet.jobs.internal.input.ValuesFile;
+import io.nonet.support.internal.FileErrors;
 import io.nonet.support.internal.Utf8;
 import java.io.CharConversionException;
 import java.io.IOException;
@@ -28,15 +28,14 @@ public class JobFile {
     /** A file is held in memory while it is copied. */
     private static final long MOST_MEGABYTES = 500;
 
-
     private final String name;
     private final String hcl;
     private final Optional<Path> path;
     private final Map<String, String> variables;
     private final List<Path> variableFiles;
     private final JobNeeds needs;
-private final Map<String, Path> artifacts;
-private final Map<String, String> images;
+    private final Map<String, Path> artifacts;
+    private final Map<String, String> images;
 
     protected JobFile(
             String name,
@@ -45,14 +44,16 @@ private final Map<String, String> images;
             Map<String, String> variables,
             List<Path> variableFiles,
             JobNeeds needs,
-            Map<String, Path> artifacts, Map<String, String> images) {
+            Map<String, Path> artifacts,
+            Map<String, String> images) {
         this.name = requireNonNull(name, "name");
         this.hcl = requireNonNull(hcl, "hcl");
         this.path = requireNonNull(path, "path");
         this.variables = Map.copyOf(variables);
         this.variableFiles = List.copyOf(variableFiles);
         this.needs = requireNonNull(needs, "needs");
-        this.artifacts = Map.copyOf(artifacts); this.images = Map.copyOf(images);
+        this.artifacts = Map.copyOf(artifacts);
+        this.images = Map.copyOf(images);
     }
 
     private JobFile(String name, String hcl, Optional<Path> path) {
@@ -83,7 +84,8 @@ private final Map<String, String> images;
         try {
             new ParserLimits(JobFileException::new).requireSize(file.toString(), Files.size(file));
             GradleInputs.require(file);
-            String hcl = new ValuesFile(JobFileException::new).asNomadReads(file.toString(), Utf8.decode(Files.readAllBytes(file)));
+            String hcl = new ValuesFile(JobFileException::new)
+                    .asNomadReads(file.toString(), Utf8.decode(Files.readAllBytes(file)));
             if (hcl.isBlank()) {
                 throw new JobFileException(file + ": expected a job in HCL, found an empty file");
             }
@@ -129,7 +131,11 @@ private final Map<String, String> images;
         if (!Files.isRegularFile(file)) {
             throw new JobFileException(file + ": no such variable file");
         }
-        new ParserLimits(JobFileException::new).requireDepth(file.toString(), new ValuesFile(JobFileException::new).asNomadReads(file.toString(), new ValuesFile(JobFileException::new).asSaved(file)));
+        new ParserLimits(JobFileException::new)
+                .requireDepth(
+                        file.toString(),
+                        new ValuesFile(JobFileException::new)
+                                .asNomadReads(file.toString(), new ValuesFile(JobFileException::new).asSaved(file)));
         List<Path> more = new ArrayList<>(variableFiles);
         more.add(file.toAbsolutePath());
         return changedTo(new JobFile(name, hcl, path, variables, more, needs, artifacts, images));
@@ -142,19 +148,28 @@ private final Map<String, String> images;
      * @param artifact a part of the file name in the artifact's {@code source}, such as {@code orders} for {@code orders-1.4.jar}
      * @throws JobFileException if there is no such file, or it has more than 500 MB
      */
-public JobFile withArtifact(String artifact, Path file) {
-requireUsable(file);
-return changedTo(new JobFile(name, hcl, path, variables, variableFiles, needs, Maps.merged(artifacts, Map.of(artifact, file.toAbsolutePath())), images));
-}
+    public JobFile withArtifact(String artifact, Path file) {
+        requireUsable(file);
+        return changedTo(new JobFile(
+                name,
+                hcl,
+                path,
+                variables,
+                variableFiles,
+                needs,
+                Maps.merged(artifacts, Map.of(artifact, file.toAbsolutePath())),
+                images));
+    }
 
     /**
      * A copy whose tasks run an image of your Docker engine in place of one that the file names.
      *
      * @param image a part of the name in the file, such as {@code orders} for {@code registry.example/orders:1.4}
      */
-public JobFile withImage(String image, String own) {
-return changedTo(new JobFile(name, hcl, path, variables, variableFiles, needs, artifacts, Maps.merged(images, Map.of(image, own))));
-}
+    public JobFile withImage(String image, String own) {
+        return changedTo(new JobFile(
+                name, hcl, path, variables, variableFiles, needs, artifacts, Maps.merged(images, Map.of(image, own))));
+    }
 
     public JobFile withNeeds(JobNeeds newNeeds) {
         return changedTo(new JobFile(name, hcl, path, variables, variableFiles, newNeeds, artifacts, images));
@@ -201,7 +216,7 @@ return changedTo(new JobFile(name, hcl, path, variables, variableFiles, needs, a
     }
 
     /** What two equal files have in common. */
-protected List<Object> values() {
+    protected List<Object> values() {
         return List.of(name, hcl, path, variables, variableFiles, needs, artifacts, images);
     }
 
@@ -211,14 +226,20 @@ protected List<Object> values() {
         return "JobFile[" + name + "]";
     }
 
-/** The files of {@link #withArtifact}, by the artifacts that they replace. */
-public Map<String, Path> artifacts() { return artifacts; }
+    /** The files of {@link #withArtifact}, by the artifacts that they replace. */
+    public Map<String, Path> artifacts() {
+        return artifacts;
+    }
 
-/** The images of {@link #withImage}, by the images that they replace. */
-public Map<String, String> images() { return images; }
+    /** The images of {@link #withImage}, by the images that they replace. */
+    public Map<String, String> images() {
+        return images;
+    }
 
-/** Each changed copy passes here, so that a subclass of Nonet's can keep what it has added. */
-protected JobFile changedTo(JobFile copy) { return copy; }
+    /** Each changed copy passes here, so that a subclass of Nonet's can keep what it has added. */
+    protected JobFile changedTo(JobFile copy) {
+        return copy;
+    }
 
     private static void requireUsable(Path file) {
         if (!Files.isRegularFile(file)) {
@@ -231,5 +252,4 @@ protected JobFile changedTo(JobFile copy) { return copy; }
                     file + ": an artifact may have " + MOST_MEGABYTES + " MB; put a larger one into an image");
         }
     }
-
 }

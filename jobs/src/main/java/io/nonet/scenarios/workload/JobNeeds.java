@@ -1,8 +1,8 @@
 package io.nonet.scenarios.workload;
 
 import io.nonet.jobs.internal.input.Maps;
-import io.nonet.jobs.internal.model.Mounts;
 import io.nonet.jobs.internal.input.ValuesFile;
+import io.nonet.jobs.internal.model.Mounts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

@@ -1,7 +1,6 @@
 package io.nonet.scenarios.workload;
 
 import io.nonet.jobs.internal.input.Maps;
-
 import io.nonet.jobs.internal.input.ValuesFile;
 import java.nio.file.Path;
 import java.util.List;
@@ -52,7 +51,8 @@ public record MeshNeeds(Map<String, String> entries, List<Intention> intentions)
      * @throws JobFileException if the file cannot be read
      */
     public MeshNeeds withEntry(Path file) {
-        String text = new ValuesFile(JobFileException::new).requireNoMark(file.toString(), new ValuesFile(JobFileException::new).asSaved(file), "Consul");
+        String text = new ValuesFile(JobFileException::new)
+                .requireNoMark(file.toString(), new ValuesFile(JobFileException::new).asSaved(file), "Consul");
         return new MeshNeeds(Maps.merged(entries, Map.of(file.toString(), text)), intentions);
     }
 

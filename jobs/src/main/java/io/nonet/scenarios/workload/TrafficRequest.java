@@ -138,6 +138,8 @@ public final class TrafficRequest {
         }
     }
 
-/** The service that {@link #withService} has chosen. */
-public Optional<String> service() { return service; }
+    /** The service that {@link #withService} has chosen. */
+    public Optional<String> service() {
+        return service;
+    }
 }

@@ -1,8 +1,8 @@
 package io.nonet.scenarios.workload;
 
 import io.nonet.jobs.internal.input.Maps;
-import io.nonet.jobs.internal.vault.Engines;
 import io.nonet.jobs.internal.input.ValuesFile;
+import io.nonet.jobs.internal.vault.Engines;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Locale;

@@ -1,9 +1,9 @@
 package io.nonet.jobs.testing;
 
-import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.jobs.internal.running.ClusterJob;
 import io.nonet.client.nomad.JobSpec;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cluster.testing.StandingCluster;
+import io.nonet.jobs.internal.running.ClusterJob;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.topology.Topology;
 import io.nonet.topology.pki.Identity;

@@ -1,11 +1,11 @@
 package io.nonet.scenarios.assertions;
 
-import io.nonet.jobs.internal.running.TrafficSender;
 import static io.nonet.scenarios.assertions.NonetAssertions.assertThat;
 import static io.nonet.scenarios.workload.Polling.SOON;
 import static io.nonet.scenarios.workload.Polling.await;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nonet.jobs.internal.running.TrafficSender;
 import io.nonet.observe.Timeline;
 import io.nonet.scenarios.workload.ServiceTraffic;
 import java.io.IOException;

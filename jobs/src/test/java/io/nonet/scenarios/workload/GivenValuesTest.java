@@ -1,13 +1,13 @@
 package io.nonet.scenarios.workload;
 
-import io.nonet.jobs.internal.parse.JobRefusal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nonet.jobs.internal.parse.GivenValues;
+import io.nonet.jobs.internal.parse.JobRefusal;
 import io.nonet.observe.Redaction;
 import io.nonet.scenarios.workload.JobNeeds.Dispatch;
 import io.nonet.scenarios.workload.JobNeeds.Registry;
-import io.nonet.jobs.internal.parse.GivenValues;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -77,7 +77,9 @@ class GivenValuesTest {
 
     @Test
     void refusalHasNoValueInItsMessageOrCauses() {
-        JobFileException refusal = JobRefusal.without(new JobFileException("wrong: hunter2", new IllegalStateException("hunter2")), Redaction.of(List.of("hunter2")));
+        JobFileException refusal = JobRefusal.without(
+                new JobFileException("wrong: hunter2", new IllegalStateException("hunter2")),
+                Redaction.of(List.of("hunter2")));
 
         assertThat(refusal).hasMessage("wrong: [redacted]").hasNoCause();
         assertThat(JobRefusal.reasonWithValues(refusal)).isEqualTo("wrong: hunter2");

@@ -1,9 +1,9 @@
 package io.nonet.scenarios.workload;
 
-import io.nonet.jobs.internal.parse.JobParser;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nonet.jobs.internal.parse.JobParser;
 import io.nonet.jobs.testing.TestingCluster;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -82,8 +82,20 @@ class JobFileTest {
         Path broken = Files.writeString(folder.resolve("broken.json"), "{\"Job\":\n oops}");
 
         try (TestingCluster agents = new TestingCluster(folder)) {
-            assertThat(JobParser.of(JobFile.read(file)).parse(agents.cluster(), agents.cluster().directory(), agents.cluster().machines(), agents.cluster().systems()).id()).isEqualTo("web");
-            assertThatThrownBy(() -> JobParser.of(JobFile.read(broken)).parse(agents.cluster(), agents.cluster().directory(), agents.cluster().machines(), agents.cluster().systems()))
+            assertThat(JobParser.of(JobFile.read(file))
+                            .parse(
+                                    agents.cluster(),
+                                    agents.cluster().directory(),
+                                    agents.cluster().machines(),
+                                    agents.cluster().systems())
+                            .id())
+                    .isEqualTo("web");
+            assertThatThrownBy(() -> JobParser.of(JobFile.read(broken))
+                            .parse(
+                                    agents.cluster(),
+                                    agents.cluster().directory(),
+                                    agents.cluster().machines(),
+                                    agents.cluster().systems()))
                     .isInstanceOf(JobFileException.class)
                     .hasMessageStartingWith(broken + ": expected a job in JSON, found a syntax error at line 2");
         }

@@ -1,13 +1,13 @@
 package io.nonet.scenarios.workload;
 
-import io.nonet.jobs.internal.parse.JobSource;
-import io.nonet.jobs.internal.prepare.AdaptedJob;
-import io.nonet.jobs.internal.prepare.JobAdapter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.jobs.internal.outline.Reading;
+import io.nonet.jobs.internal.parse.JobSource;
+import io.nonet.jobs.internal.prepare.AdaptedJob;
+import io.nonet.jobs.internal.prepare.JobAdapter;
 import io.nonet.jobs.testing.TestingJob;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

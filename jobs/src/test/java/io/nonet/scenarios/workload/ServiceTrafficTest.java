@@ -1,8 +1,8 @@
 package io.nonet.scenarios.workload;
 
-import io.nonet.jobs.internal.running.TrafficSender;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.jobs.internal.running.TrafficSender;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package io.nonet.scenarios.workload;
 
-import io.nonet.jobs.internal.model.JobReader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -9,6 +8,7 @@ import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.image.ClusterImages;
 import io.nonet.jobs.internal.image.TaskImages;
 import io.nonet.jobs.internal.model.DriverSettings.Login;
+import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.testing.TestingJob;
 import org.junit.jupiter.api.Test;

@@ -165,7 +165,8 @@ final class AgentHistory implements NodeFiles.Lines {
         return new TimedObservation<>(first.time().plusNanos(nanos - first.nanos()), nanos, seen);
     }
 
-
-/** All observations in the order of time, with those that follow from the agents' logs. */
-List<TimedObservation<?>> with(WorkByHand work) { return merged(work.observations(this::dated), work, work.launchNanos()); }
+    /** All observations in the order of time, with those that follow from the agents' logs. */
+    List<TimedObservation<?>> with(WorkByHand work) {
+        return merged(work.observations(this::dated), work, work.launchNanos());
+    }
 }

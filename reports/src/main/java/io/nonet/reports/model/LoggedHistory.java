@@ -162,8 +162,9 @@ final class LoggedHistory {
 
     private void add(TimedObservation<Fault> seen) {
         Fault fault = seen.observation();
-        Optional<String> node =
-                fault.affected().filter(affected -> Words.hits(affected, system)).flatMap(Fault.Affected::node);
+        Optional<String> node = fault.affected()
+                .filter(affected -> Words.hits(affected, system))
+                .flatMap(Fault.Affected::node);
         if (node.isEmpty()) {
             return;
         }

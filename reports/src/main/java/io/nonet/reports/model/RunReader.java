@@ -1,8 +1,5 @@
 package io.nonet.reports.model;
 
-import io.nonet.observe.Observation.NodeRegistered;
-import io.nonet.observe.Observation.MembersChanged;
-import io.nonet.observe.Observation.AllocationChanged;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.observe.ClusterSystem;
@@ -10,6 +7,7 @@ import io.nonet.observe.Diagnosis;
 import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Observation.AgentLog;
+import io.nonet.observe.Observation.AllocationChanged;
 import io.nonet.observe.Observation.Check;
 import io.nonet.observe.Observation.Diagnosed;
 import io.nonet.observe.Observation.Fault;
@@ -17,6 +15,8 @@ import io.nonet.observe.Observation.HistoryJudged;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.LeaderChanged;
 import io.nonet.observe.Observation.Measurement;
+import io.nonet.observe.Observation.MembersChanged;
+import io.nonet.observe.Observation.NodeRegistered;
 import io.nonet.observe.Observation.Phase;
 import io.nonet.observe.Observation.Placed;
 import io.nonet.observe.Observation.Promised;
@@ -30,9 +30,9 @@ import io.nonet.observe.Observation.TestEnded;
 import io.nonet.observe.Observations;
 import io.nonet.observe.TimedObservation;
 import io.nonet.observe.Verdict;
+import io.nonet.observe.files.internal.RunFileException;
 import io.nonet.observe.internal.KeptRun;
 import io.nonet.observe.internal.RunFileEnd;
-import io.nonet.observe.files.internal.RunFileException;
 import io.nonet.observe.internal.RunFileReader;
 import io.nonet.reports.model.Lane.Bar;
 import io.nonet.reports.model.Lane.LaneBuilder;
@@ -75,7 +75,6 @@ public final class RunReader {
 
     private static final Set<Class<?>> CHANGES =
             Set.of(LeaderChanged.class, MembersChanged.class, NodeRegistered.class, AllocationChanged.class);
-
 
     /** 2 GiB, or some 8 million observations, which are read within minutes. */
     static final long MAX_BYTES = 2L << 30;
@@ -495,7 +494,6 @@ public final class RunReader {
         return LaneBuilder.limited(groups, MAX_BARS);
     }
 
-
     /**
      * Returns the changes in the order of time, from the end of the launch on.
      *
@@ -508,8 +506,7 @@ public final class RunReader {
         AgentHistory agents = new AgentHistory(launch.get(0));
         new NodeFiles(run.folder().resolve(NodeFiles.FOLDER), launch.get(0)).read(List.of(agents));
         return agents.with(new WorkByHand(run, launch.get(0), launch.getLast().nanos())).stream()
-                        .filter(seen -> CHANGES.contains(seen.observation().getClass()))
-                        .toList();
+                .filter(seen -> CHANGES.contains(seen.observation().getClass()))
+                .toList();
     }
-
 }

@@ -1,6 +1,5 @@
 package io.nonet.reports.model;
 
-import io.nonet.reports.model.internal.RunTitle;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
@@ -22,6 +21,7 @@ import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.KeptRun;
 import io.nonet.observe.internal.RunFileEnd;
 import io.nonet.reports.model.Lane.LaneGroup;
+import io.nonet.reports.model.internal.RunTitle;
 import io.nonet.reports.model.internal.Words;
 import java.util.Comparator;
 import java.util.List;
@@ -71,7 +71,6 @@ public record RunReport(
         List<TypedCommand> commands,
         Diagnosis diagnosis,
         ClusterOutcome outcome) {
-
 
     private static final List<String> VERDICTS = List.of(
             "failed", "incomplete", "inconclusive", "vacuous", "unsupported", "passed", Ending.RECORDED, "skipped");

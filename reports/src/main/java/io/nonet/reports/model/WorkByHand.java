@@ -1,6 +1,5 @@
 package io.nonet.reports.model;
 
-import java.util.function.BiFunction;
 import io.nonet.observe.ClusterSystem;
 import io.nonet.observe.FaultStage;
 import io.nonet.observe.Observation;
@@ -25,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /**
@@ -158,12 +158,12 @@ final class WorkByHand {
         return gathered.values(Step.class).stream().map(Step::description).toList();
     }
 
-/**
- * All observations of the commands and of the gathering, on the clock of the run.
- *
- * @param dated gives an observation its time, which is not before the second argument
- */
-List<TimedObservation<?>> observations(BiFunction<TimedObservation<?>, Long, TimedObservation<?>> dated) {
+    /**
+     * All observations of the commands and of the gathering, on the clock of the run.
+     *
+     * @param dated gives an observation its time, which is not before the second argument
+     */
+    List<TimedObservation<?>> observations(BiFunction<TimedObservation<?>, Long, TimedObservation<?>> dated) {
         List<TimedObservation<?>> all = new ArrayList<>();
         for (RecordedCommand command : recorded) {
             long earliest = launchNanos;
@@ -185,5 +185,7 @@ List<TimedObservation<?>> observations(BiFunction<TimedObservation<?>, Long, Tim
         return all;
     }
 
-long launchNanos() { return launchNanos; }
+    long launchNanos() {
+        return launchNanos;
+    }
 }

@@ -1,6 +1,5 @@
 package io.nonet.reports.model;
 
-import io.nonet.reports.summary.internal.Narrative;
 import static io.nonet.reports.TestingRun.BEGUN;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
@@ -23,6 +22,7 @@ import io.nonet.observe.Verdict;
 import io.nonet.reports.ReportFormat;
 import io.nonet.reports.TestingRun;
 import io.nonet.reports.model.internal.Words;
+import io.nonet.reports.summary.internal.Narrative;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

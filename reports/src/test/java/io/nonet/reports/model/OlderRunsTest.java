@@ -1,6 +1,5 @@
 package io.nonet.reports.model;
 
-import io.nonet.reports.summary.internal.Narrative;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.observe.ClusterSystem;
@@ -16,6 +15,7 @@ import io.nonet.observe.Observation.StepKind;
 import io.nonet.observe.Observation.StepStage;
 import io.nonet.observe.Verdict;
 import io.nonet.reports.TestingRun;
+import io.nonet.reports.summary.internal.Narrative;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,5 @@
 package io.nonet.reports.model;
 
-import io.nonet.reports.summary.internal.Narrative;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -32,6 +31,7 @@ import io.nonet.reports.model.RunReport.Ending;
 import io.nonet.reports.model.RunReport.Entry;
 import io.nonet.reports.model.RunReport.Failure;
 import io.nonet.reports.model.internal.UnusableFolderException;
+import io.nonet.reports.summary.internal.Narrative;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;

@@ -1,8 +1,5 @@
 package io.nonet.scenarios.consul;
 
-import io.nonet.jobs.internal.running.TrafficSender;
-import io.nonet.jobs.internal.running.JobWaits;
-import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.Fault;
@@ -13,6 +10,11 @@ import io.nonet.chaos.link.Partition;
 import io.nonet.chaos.link.Scope;
 import io.nonet.client.consul.Consistency;
 import io.nonet.cluster.internal.TimingError;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.jobs.internal.parse.ShippedJobFiles;
+import io.nonet.jobs.internal.running.JobWaits;
+import io.nonet.jobs.internal.running.TrafficSender;
+import io.nonet.jobs.internal.steps.Task;
 import io.nonet.junit.Needs;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
@@ -22,8 +24,6 @@ import io.nonet.scenarios.workload.Answered;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.ServiceTraffic;
-import io.nonet.jobs.internal.parse.ShippedJobFiles;
-import io.nonet.jobs.internal.steps.Task;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
 import java.util.List;
@@ -91,7 +91,8 @@ record ConnectScenario(RunningCluster cluster, Story story) implements ClusterSt
                         await(
                                         "no leader",
                                         SOON.plus(WITHOUT_LEADER)
-                                                .plus(cluster.systems().consul()
+                                                .plus(cluster.systems()
+                                                        .consul()
                                                         .timers()
                                                         .slack()))
                                 .during(WITHOUT_LEADER),

@@ -2,11 +2,11 @@ package io.nonet.scenarios.consul;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.cluster.internal.RepeatedWork;
 import io.nonet.client.consul.KeyValue;
 import io.nonet.client.consul.KeyValues;
 import io.nonet.client.consul.SessionSpec;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.RepeatedWork;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import io.nonet.junit.internal.Scenario;

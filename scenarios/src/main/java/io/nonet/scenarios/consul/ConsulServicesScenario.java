@@ -1,6 +1,5 @@
 package io.nonet.scenarios.consul;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,14 +9,15 @@ import io.nonet.client.consul.ServiceCheck;
 import io.nonet.client.consul.ServiceInstance;
 import io.nonet.client.consul.ServiceRegistration;
 import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.jobs.internal.running.AgentsView;
+import io.nonet.jobs.internal.steps.Nginx;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import io.nonet.junit.internal.Scenario;
 import io.nonet.observe.Bound;
 import io.nonet.scenarios.consul.Dns.DnsAnswer;
 import io.nonet.scenarios.workload.ClusterStory;
-import io.nonet.jobs.internal.running.AgentsView;
-import io.nonet.jobs.internal.steps.Nginx;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
 import java.util.HashMap;
@@ -51,7 +51,8 @@ record ConsulServicesScenario(RunningCluster cluster, Story story) implements Cl
                 "register an instance with the agent of each node",
                 () -> nodes.forEach(node -> register(node, PORT, HEALTHY)));
         Map<String, String> all = nodes.stream()
-                .collect(toMap(NodeSpec::name, node -> cluster.machines().of(node).address()));
+                .collect(toMap(
+                        NodeSpec::name, node -> cluster.machines().of(node).address()));
         check("every agent finds all instances at their addresses", () -> checkEveryAgentFinds(all));
         step("report all instances as failed", () -> nodes.forEach(node -> report(node, CheckStatus.CRITICAL)));
         check("no agent finds an instance", () -> checkEveryAgentFinds(Map.of()));
@@ -161,8 +162,9 @@ record ConsulServicesScenario(RunningCluster cluster, Story story) implements Cl
 
     /** Asks the agents of a Consul server, a Nomad server and a client. With ACLs only clients have a token for DNS. */
     private void checkDns(List<NodeSpec> nodes, List<Integer> ports) {
-        List<String> addresses =
-                nodes.stream().map(node -> cluster.machines().of(node).address()).toList();
+        List<String> addresses = nodes.stream()
+                .map(node -> cluster.machines().of(node).address())
+                .toList();
         for (NodeSpec asked : cluster.topology().acl()
                 ? clients()
                 : List.of(

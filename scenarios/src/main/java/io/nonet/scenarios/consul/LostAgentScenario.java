@@ -1,6 +1,5 @@
 package io.nonet.scenarios.consul;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.Injection;
@@ -9,6 +8,9 @@ import io.nonet.chaos.ProcessFault.Action;
 import io.nonet.client.consul.ServiceRegistration;
 import io.nonet.client.consul.SessionSpec;
 import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.jobs.internal.running.Instances;
+import io.nonet.jobs.internal.steps.WorkloadSteps;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import io.nonet.junit.internal.Scenario;
@@ -16,8 +18,6 @@ import io.nonet.observe.Bound;
 import io.nonet.scenarios.internal.GossipSettings;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.jobs.internal.steps.WorkloadSteps;
-import io.nonet.jobs.internal.running.Instances;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
 import java.util.List;

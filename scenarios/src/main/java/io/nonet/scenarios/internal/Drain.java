@@ -1,6 +1,5 @@
 package io.nonet.scenarios.internal;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.nomad.Allocation;
@@ -9,11 +8,12 @@ import io.nonet.client.nomad.JobStub;
 import io.nonet.client.nomad.Node.LastDrain;
 import io.nonet.client.nomad.Nodes;
 import io.nonet.cluster.internal.Workarounds;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.jobs.internal.steps.MachineProcess;
 import io.nonet.junit.Story;
 import io.nonet.observe.Observation.NodeState;
 import io.nonet.observe.Observation.State;
 import io.nonet.scenarios.workload.ClusterStory;
-import io.nonet.jobs.internal.steps.MachineProcess;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
 import java.util.Collections;

@@ -1,6 +1,5 @@
 package io.nonet.scenarios.internal;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,15 +9,16 @@ import io.nonet.client.nomad.DrainSpec;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.TimingError;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.jobs.internal.running.Instances;
+import io.nonet.jobs.internal.steps.LongRequests;
+import io.nonet.jobs.internal.steps.LongRequests.Ended;
+import io.nonet.jobs.internal.steps.Task;
+import io.nonet.jobs.internal.steps.WorkloadSteps;
 import io.nonet.junit.Story;
 import io.nonet.observe.Bound;
 import io.nonet.scenarios.workload.ClusterStory;
-import io.nonet.jobs.internal.steps.LongRequests;
-import io.nonet.jobs.internal.steps.LongRequests.Ended;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.jobs.internal.steps.WorkloadSteps;
-import io.nonet.jobs.internal.running.Instances;
-import io.nonet.jobs.internal.steps.Task;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
 import java.util.Comparator;
@@ -208,7 +208,8 @@ public final class DrainWatch implements ClusterStory {
     /** Sends each instance a slow request. Its task must finish the answer although Nomad stops it meanwhile. */
     private LongRequests startSlowRequests(List<ServiceInstance> instances) {
         return step(
-                "start " + instances.size() + " slow requests", () -> LongRequests.begin(cluster, cluster.machines(), instances, "/slow"));
+                "start " + instances.size() + " slow requests",
+                () -> LongRequests.begin(cluster, cluster.machines(), instances, "/slow"));
     }
 
     /** Checks that all slow requests got full answers, also those whose task was told to stop meanwhile. */

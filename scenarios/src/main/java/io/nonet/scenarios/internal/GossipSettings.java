@@ -1,7 +1,7 @@
 package io.nonet.scenarios.internal;
 
-import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.internal.AgentTimers;
+import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.observe.Bound;
 import java.time.Duration;
 import java.util.Locale;

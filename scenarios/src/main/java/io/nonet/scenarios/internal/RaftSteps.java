@@ -1,6 +1,5 @@
 package io.nonet.scenarios.internal;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,10 +10,11 @@ import io.nonet.chaos.Injections;
 import io.nonet.chaos.NetworkFault;
 import io.nonet.chaos.link.Partition;
 import io.nonet.client.MemberStatus;
-import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.internal.AgentTimers;
 import io.nonet.cluster.internal.KnownDifference;
 import io.nonet.cluster.internal.TimingError;
+import io.nonet.cluster.internal.running.AgentSystem;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.junit.Story;
 import io.nonet.observe.Bound;
 import io.nonet.observe.Observation.LeaderChanged;

@@ -1,6 +1,5 @@
 package io.nonet.scenarios.internal;
 
-import io.nonet.cluster.internal.running.AgentSystems;
 import static io.nonet.cluster.internal.AgentTimers.seconds;
 import static io.nonet.scenarios.workload.Polling.await;
 
@@ -8,9 +7,10 @@ import io.nonet.client.ClientException;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.NoAgreedLeaderException;
 import io.nonet.cluster.internal.AgentTimers;
+import io.nonet.cluster.internal.running.AgentSystems;
+import io.nonet.jobs.internal.steps.Heartbeats;
 import io.nonet.junit.Story;
 import io.nonet.observe.Bound;
-import io.nonet.jobs.internal.steps.Heartbeats;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
 import java.util.List;

@@ -1,19 +1,19 @@
 package io.nonet.scenarios.nomad;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.Capability;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.docker.internal.SideContainer;
+import io.nonet.jobs.internal.steps.Nginx;
+import io.nonet.jobs.internal.steps.Task;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import io.nonet.junit.internal.Scenario;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.jobs.internal.steps.Nginx;
-import io.nonet.jobs.internal.steps.Task;
 import io.nonet.topology.config.internal.MachineFile;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -66,7 +66,8 @@ record ArtifactsScenario(RunningCluster cluster, Story story) implements Cluster
     /** Why the download failed. From Nomad 1.5 on the event no longer says why, only the client's log does. */
     private String reason(Task task) {
         Allocation allocation = task.allocation();
-        String log = cluster.machines().of(allocation.nodeName())
+        String log = cluster.machines()
+                .of(allocation.nodeName())
                 .log(Service.NOMAD, LINES)
                 .lines()
                 .filter(line -> line.contains(allocation.id()))
@@ -78,7 +79,9 @@ record ArtifactsScenario(RunningCluster cluster, Story story) implements Cluster
         return step(
                 "start a web server that offers a script",
                 () -> Nginx.start(
-                        cluster, cluster.provisioner(), cluster.machines(),
+                        cluster,
+                        cluster.provisioner(),
+                        cluster.machines(),
                         "artifacts",
                         PORT,
                         "root /srv;",

@@ -1,6 +1,5 @@
 package io.nonet.scenarios.nomad;
 
-import io.nonet.scenarios.internal.BatchWork;
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -13,6 +12,7 @@ import io.nonet.junit.Needs;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import io.nonet.junit.internal.Scenario;
+import io.nonet.scenarios.internal.BatchWork;
 import io.nonet.scenarios.internal.Safety;
 import io.nonet.scenarios.workload.RunningJob;
 import java.time.Duration;

@@ -1,7 +1,5 @@
 package io.nonet.scenarios.nomad;
 
-import io.nonet.scenarios.internal.BatchWork;
-import io.nonet.cluster.internal.running.RunningCluster;
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,13 +8,15 @@ import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobStub;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Workarounds;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.jobs.internal.steps.MachineProcess;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import io.nonet.junit.internal.Scenario;
+import io.nonet.scenarios.internal.BatchWork;
 import io.nonet.scenarios.internal.Replacement;
 import io.nonet.scenarios.internal.Safety;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.jobs.internal.steps.MachineProcess;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,5 @@
 package io.nonet.scenarios.nomad;
 
-import io.nonet.jobs.internal.model.JobReader;
-import io.nonet.jobs.internal.running.SubmittedJob;
-import io.nonet.cluster.internal.running.RunningCluster;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,12 +8,15 @@ import io.nonet.chaos.internal.ProgramImage;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.Node;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.jobs.internal.model.JobReader;
+import io.nonet.jobs.internal.running.SubmittedJob;
+import io.nonet.jobs.internal.steps.Task;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import io.nonet.junit.internal.Scenario;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.jobs.internal.steps.Task;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
 import java.util.List;
@@ -60,7 +60,8 @@ record DriversScenario(RunningCluster cluster, Story story) implements ClusterSt
         step(
                 "load an image into the Docker engine of each client",
                 () -> ProgramImage.load(
-                        cluster, cluster.machines(),
+                        cluster,
+                        cluster.machines(),
                         IMAGE,
                         "/usr/bin/bash",
                         "/usr/bin/grep",
@@ -174,7 +175,8 @@ record DriversScenario(RunningCluster cluster, Story story) implements ClusterSt
 
     private void onEachClient(String... command) {
         for (NodeSpec client : clients()) {
-            cluster.machines().of(client)
+            cluster.machines()
+                    .of(client)
                     .run(Duration.ofSeconds(30), String.join(" ", command) + " fails", List.of(command));
         }
     }

@@ -1,11 +1,14 @@
 package io.nonet.scenarios.nomad;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.MachineFault;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.jobs.internal.running.AgentsView;
+import io.nonet.jobs.internal.steps.MachineProcess;
+import io.nonet.jobs.internal.steps.WorkloadSteps;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import io.nonet.junit.internal.Scenario;
@@ -14,9 +17,6 @@ import io.nonet.scenarios.internal.Replacement;
 import io.nonet.scenarios.internal.Safety;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.jobs.internal.steps.WorkloadSteps;
-import io.nonet.jobs.internal.running.AgentsView;
-import io.nonet.jobs.internal.steps.MachineProcess;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
 import java.util.List;
@@ -122,8 +122,10 @@ record KeepingTheCountScenario(RunningCluster cluster, Story story) implements C
                 step(
                         "wait until another agent runs in its place",
                         await("another agent", SOON),
-                        () -> assertThat(
-                                        cluster.machines().of(victim()).services().processId(Service.NOMAD))
+                        () -> assertThat(cluster.machines()
+                                        .of(victim())
+                                        .services()
+                                        .processId(Service.NOMAD))
                                 .isNotEmpty()
                                 .isNotEqualTo(agent));
                 awaitReady();

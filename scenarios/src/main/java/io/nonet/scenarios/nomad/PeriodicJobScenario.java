@@ -1,8 +1,5 @@
 package io.nonet.scenarios.nomad;
 
-import io.nonet.scenarios.internal.BatchWork;
-import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.jobs.internal.running.JobWaits;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.ProcessFault;
@@ -11,10 +8,13 @@ import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.JobStub;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.jobs.internal.running.JobWaits;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import io.nonet.junit.internal.Scenario;
 import io.nonet.observe.Bound;
+import io.nonet.scenarios.internal.BatchWork;
 import io.nonet.scenarios.internal.RaftSteps;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.topology.NodeSpec;

@@ -1,6 +1,5 @@
 package io.nonet.scenarios.nomad;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,13 +7,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobPlan;
 import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.jobs.internal.parse.ShippedJobFiles;
+import io.nonet.jobs.internal.steps.WorkloadSteps;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import io.nonet.junit.internal.Scenario;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.jobs.internal.steps.WorkloadSteps;
-import io.nonet.jobs.internal.parse.ShippedJobFiles;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.nonet.scenarios.nomad;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
@@ -16,13 +15,14 @@ import io.nonet.client.nomad.NodeStub;
 import io.nonet.client.nomad.Nodes;
 import io.nonet.client.nomad.NomadOperator;
 import io.nonet.client.nomad.SchedulerConfiguration;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.jobs.internal.steps.Task;
+import io.nonet.jobs.internal.steps.WorkloadSteps;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import io.nonet.junit.internal.Scenario;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.jobs.internal.steps.WorkloadSteps;
-import io.nonet.jobs.internal.steps.Task;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;

@@ -1,24 +1,24 @@
 package io.nonet.scenarios.nomad;
 
-import io.nonet.scenarios.internal.LateServiceChecks;
-import io.nonet.cluster.internal.Machines;
-import io.nonet.jobs.internal.running.JobWaits;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.nomad.Deployment;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.Machines;
+import io.nonet.jobs.internal.running.AgentsView;
+import io.nonet.jobs.internal.running.Instances;
+import io.nonet.jobs.internal.running.JobWaits;
+import io.nonet.jobs.internal.steps.WorkloadSteps;
 import io.nonet.junit.Story;
 import io.nonet.observe.Bound;
+import io.nonet.scenarios.internal.LateServiceChecks;
 import io.nonet.scenarios.workload.Answered;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.ServiceTraffic;
-import io.nonet.jobs.internal.steps.WorkloadSteps;
-import io.nonet.jobs.internal.running.AgentsView;
-import io.nonet.jobs.internal.running.Instances;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -52,7 +52,11 @@ record Rollout(Cluster cluster, Story story, RunningJob web, ServiceTraffic traf
      * @param rollOut submits new versions, and checks them
      */
     static void underTraffic(
-            Cluster cluster, Machines machines, Story story, Consumer<ObjectNode> setUp, BiConsumer<RunningJob, Rollout> rollOut) {
+            Cluster cluster,
+            Machines machines,
+            Story story,
+            Consumer<ObjectNode> setUp,
+            BiConsumer<RunningJob, Rollout> rollOut) {
         try (var workload = WorkloadSteps.begin(cluster, machines, story)) {
             RunningJob web =
                     workload.run("web", job -> job.with(json -> setUp.accept(json.withObject("/Update"))), COUNT);

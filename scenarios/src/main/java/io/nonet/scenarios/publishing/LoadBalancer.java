@@ -1,8 +1,5 @@
 package io.nonet.scenarios.publishing;
 
-import io.nonet.cluster.internal.Machines;
-import io.nonet.cluster.internal.ClusterDirectory;
-import io.nonet.cluster.internal.Provisioner;
 import static io.nonet.scenarios.workload.Polling.SOON;
 import static io.nonet.scenarios.workload.Polling.await;
 
@@ -11,12 +8,15 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.internal.Access;
+import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.Machines;
+import io.nonet.cluster.internal.Provisioner;
 import io.nonet.docker.internal.SideContainer;
 import io.nonet.observe.Observation.LogLine;
 import io.nonet.scenarios.publishing.LoadBalancer.LoadBalancerType;
-import io.nonet.topology.config.internal.MachineFile;
 import io.nonet.support.internal.Resources;
+import io.nonet.topology.config.internal.MachineFile;
 import java.io.IOException;
 import java.net.Proxy;
 import java.net.URI;
@@ -55,9 +55,23 @@ record LoadBalancer(Cluster cluster, LoadBalancerType type, SideContainer contai
      *
      * @throws ConditionTimeoutException if it does not answer within {@link io.nonet.scenarios.workload.Polling#SOON}
      */
-    static LoadBalancer start(Cluster cluster, Provisioner provisioner, ClusterDirectory directory, Machines machines, LoadBalancerType type) {
+    static LoadBalancer start(
+            Cluster cluster,
+            Provisioner provisioner,
+            ClusterDirectory directory,
+            Machines machines,
+            LoadBalancerType type) {
         LoadBalancer balancer = new LoadBalancer(
-                cluster, type, SideContainer.start(cluster, provisioner, machines, "edge", files(cluster, directory, machines, type), type.command(), PORT));
+                cluster,
+                type,
+                SideContainer.start(
+                        cluster,
+                        provisioner,
+                        machines,
+                        "edge",
+                        files(cluster, directory, machines, type),
+                        type.command(),
+                        PORT));
         try {
             await("first answer through " + type.label(), SOON)
                     .ignoreExceptionsInstanceOf(IOException.class)
@@ -98,7 +112,8 @@ record LoadBalancer(Cluster cluster, LoadBalancerType type, SideContainer contai
         }
     }
 
-    private static List<MachineFile> files(Cluster cluster, ClusterDirectory directory, Machines machines, LoadBalancerType type) {
+    private static List<MachineFile> files(
+            Cluster cluster, ClusterDirectory directory, Machines machines, LoadBalancerType type) {
         Map<String, String> values = new HashMap<>();
         machines.all().forEach(machine -> values.put(machine.node().name(), machine.address()));
         values.put("gossip-key", gossipKey(machines.all().get(0)));

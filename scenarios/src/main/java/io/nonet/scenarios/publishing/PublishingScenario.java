@@ -1,7 +1,5 @@
 package io.nonet.scenarios.publishing;
 
-import io.nonet.jobs.internal.running.TrafficSender;
-import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.Member;
@@ -9,6 +7,9 @@ import io.nonet.client.MemberStatus;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.DrainSpec;
 import io.nonet.cluster.internal.Capability;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.jobs.internal.running.TrafficSender;
+import io.nonet.jobs.internal.steps.WorkloadSteps;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import io.nonet.junit.internal.Scenario;
@@ -18,7 +19,6 @@ import io.nonet.scenarios.workload.Answered;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.ServiceTraffic;
-import io.nonet.jobs.internal.steps.WorkloadSteps;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -67,7 +67,9 @@ record PublishingScenario(RunningCluster cluster, Story story) implements Cluste
             RunningJob web = workload.run(SERVICE, COUNT);
             awaitDeployed("wait until the first deployment is successful", web, 0);
             try (var balancer = step(
-                    "start " + type.label() + " in front of the service", () -> LoadBalancer.start(cluster, cluster.provisioner(), cluster.directory(), cluster.machines(), type))) {
+                    "start " + type.label() + " in front of the service",
+                    () -> LoadBalancer.start(
+                            cluster, cluster.provisioner(), cluster.directory(), cluster.machines(), type))) {
                 underTraffic(workload, balancer, "update", traffic -> update(workload, web, traffic));
                 Drain drain = new Drain(cluster, story, clients().get(0), DrainSpec.within(Duration.ofMinutes(1)));
                 underTraffic(workload, balancer, "drain", traffic -> drain(workload, web, drain, traffic));

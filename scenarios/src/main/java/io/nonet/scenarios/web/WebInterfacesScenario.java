@@ -1,10 +1,10 @@
 package io.nonet.scenarios.web;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cluster.internal.BrowserCertificate;
 import io.nonet.cluster.internal.WebInterfaces;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import io.nonet.junit.internal.Scenario;
@@ -139,8 +139,8 @@ record WebInterfacesScenario(RunningCluster cluster, Story story, RunFolder fold
      * {@code nonet ui} stays unchanged.
      */
     private List<MachineFile> certificate() {
-        BrowserCertificate certificate = BrowserCertificate.of(
-                cluster.name(), cluster.directory().read());
+        BrowserCertificate certificate =
+                BrowserCertificate.of(cluster.name(), cluster.directory().read());
         return List.of(
                 file("operator.p12.base64", Base64.getEncoder().encodeToString(certificate.file())),
                 file("password", certificate.password() + "\n"));

@@ -1,23 +1,23 @@
 package io.nonet.docker.internal;
 
-import io.nonet.cluster.internal.launch.ClusterLauncher;
-import io.nonet.cluster.testing.SilentLaunch;
-import io.nonet.cluster.internal.launch.LaunchRequest;
-import io.nonet.cluster.internal.running.RunningCluster;
 import static io.nonet.scenarios.assertions.NonetAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.nonet.cluster.internal.launch.ExistingClusters;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.MachineException;
-import io.nonet.cluster.internal.evidence.Evidence;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.StalledConnectionError;
 import io.nonet.cluster.internal.Waiting;
+import io.nonet.cluster.internal.evidence.Evidence;
+import io.nonet.cluster.internal.launch.ClusterLauncher;
+import io.nonet.cluster.internal.launch.ExistingClusters;
+import io.nonet.cluster.internal.launch.LaunchRequest;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.cluster.testing.SilentLaunch;
 import io.nonet.observe.Timeline;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.RunningJob;
@@ -84,7 +84,12 @@ class EngineTroubleIT {
                 .withName("engine-trouble-" + ProcessHandle.current().pid());
         DockerProvisioner provisioner = new DockerProvisioner(engine::connection, Map.of(), false);
         provisioner.prepare(topology, _ -> {});
-        cluster = SilentLaunch.launch(new ExistingClusters(provisioner, clock, folder), topology, LaunchRequest.Purpose.ONE_COMMAND, ClusterLauncher.DEFAULT_LIMIT, Timeline.start(clock));
+        cluster = SilentLaunch.launch(
+                new ExistingClusters(provisioner, clock, folder),
+                topology,
+                LaunchRequest.Purpose.ONE_COMMAND,
+                ClusterLauncher.DEFAULT_LIMIT,
+                Timeline.start(clock));
     }
 
     @AfterEach
@@ -144,7 +149,8 @@ class EngineTroubleIT {
         assertThatThrownBy(() -> cluster.consul().kv().put("key", "value"))
                 .isInstanceOf(EnvironmentUnusableException.class);
         assertThatThrownBy(() -> cluster.leaders().nomad()).isInstanceOf(EnvironmentUnusableException.class);
-        assertThat(Evidence.of(cluster, cluster.directory(), cluster.machines(), cluster.systems(), List.of()).summary())
+        assertThat(Evidence.of(cluster, cluster.directory(), cluster.machines(), cluster.systems(), List.of())
+                        .summary())
                 .isNotEmpty()
                 .allMatch(line -> line.contains("The engine"));
         Waiting.await("the end of the relay, which tells other builds that the cluster is abandoned")

@@ -1,11 +1,11 @@
 package io.nonet.docker.internal;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cluster.internal.CacheFolder;
 import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.image.internal.BuildProgress;
 import io.nonet.image.internal.ImageRecipe;
 import io.nonet.image.internal.Program;
@@ -37,7 +37,13 @@ class HelperContainersIT {
     @Test
     void eachIsRyuksToRemoveAndMaySignalItsProcesses(RunningCluster cluster) throws IOException {
         try (ServerSocket own = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                var _ = SideContainer.start(cluster, cluster.provisioner(), cluster.machines(), "side", List.of(), List.of("sleep", "600"));
+                var _ = SideContainer.start(
+                        cluster,
+                        cluster.provisioner(),
+                        cluster.machines(),
+                        "side",
+                        List.of(),
+                        List.of("sleep", "600"));
                 var _ = LoneMachine.start(engine, Versions.DEFAULT)) {
             cluster.expose("own", own.getLocalPort(), 80);
 

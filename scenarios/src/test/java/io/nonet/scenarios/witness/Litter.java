@@ -1,6 +1,5 @@
 package io.nonet.scenarios.witness;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import static io.nonet.scenarios.workload.Polling.SOON;
 import static io.nonet.scenarios.workload.Polling.await;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -14,6 +13,7 @@ import io.nonet.client.consul.ServiceRegistration;
 import io.nonet.client.consul.SessionSpec;
 import io.nonet.client.nomad.DrainSpec;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.procedures.internal.Reconfiguration;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.RunningJob;
@@ -107,7 +107,8 @@ enum Litter {
             false,
             any -> true,
             cluster -> Reconfiguration.on(
-                            RunningCluster.of(cluster), ConfigurationFile.of(Agent.CONSUL, "left.hcl", "log_level = \"warn\""))
+                            RunningCluster.of(cluster),
+                            ConfigurationFile.of(Agent.CONSUL, "left.hcl", "log_level = \"warn\""))
                     .reload(List.of(last(cluster)))),
     KILLED_AGENT(false, any -> true, cluster -> Chaos.on(cluster).kill(last(cluster), Agent.CONSUL)),
     POWER_CUT(false, any -> true, cluster -> Chaos.on(cluster).powerOff(last(cluster))),

@@ -1,6 +1,5 @@
 package io.nonet.scenarios.witness;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import static io.nonet.scenarios.assertions.NonetAssertions.assertThat;
 import static io.nonet.scenarios.workload.Polling.await;
 
@@ -15,6 +14,7 @@ import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.LateChecks;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.scenarios.witness.Call.Claim;
 import io.nonet.scenarios.witness.Call.Situation;
 import io.nonet.scenarios.witness.Case.Step;
@@ -23,11 +23,11 @@ import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.ServiceTraffic;
+import io.nonet.support.internal.Resources;
 import io.nonet.topology.Agent;
 import io.nonet.topology.HostVolume;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.config.internal.MachineFile;
-import io.nonet.support.internal.Resources;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -7,7 +7,6 @@ import io.nonet.topology.ConfigurationFile;
 import io.nonet.topology.NodeGroup;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
-import io.nonet.topology.Topology;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Predicate;

@@ -1,10 +1,10 @@
 package io.nonet.scenarios.witness;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import static io.nonet.scenarios.workload.Polling.READY_AGAIN;
 import static io.nonet.scenarios.workload.Polling.await;
 
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.junit.ClusterRun;
 import io.nonet.junit.ReusableCluster;
 import io.nonet.observe.Verdict;

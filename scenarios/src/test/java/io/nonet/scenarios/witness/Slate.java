@@ -1,6 +1,5 @@
 package io.nonet.scenarios.witness;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import static io.nonet.scenarios.workload.Polling.READY_AGAIN;
 import static io.nonet.scenarios.workload.Polling.await;
 
@@ -12,6 +11,7 @@ import io.nonet.client.consul.ConsulClient;
 import io.nonet.client.consul.SessionSpec;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.topology.Agent;
 import java.time.Duration;
 import java.util.List;
@@ -59,7 +59,8 @@ record Slate(Map<String, String> parts) {
             }
             parts.put(
                     node.name(),
-                    cluster.machines().of(node)
+                    cluster.machines()
+                            .of(node)
                             .exec(Duration.ofSeconds(30), List.of("sh", "-c", ON_A_MACHINE))
                             .stdout());
         });

@@ -1,8 +1,8 @@
 package io.nonet.scenarios.witness;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.scenarios.SmallTopology;
 import io.nonet.topology.NodeGroup;
 import io.nonet.topology.Role;
@@ -61,8 +61,8 @@ class WitnessIT {
     }
 
     private void play(Sequence tests, long seed) {
-        Function<Case, Witness> play =
-                one -> tests.test("seed " + seed + ", " + one, true, cluster -> Play.of(RunningCluster.of(cluster), one));
+        Function<Case, Witness> play = one ->
+                tests.test("seed " + seed + ", " + one, true, cluster -> Play.of(RunningCluster.of(cluster), one));
         Case drawn = Case.draw(seed);
         Witness witness = play.apply(drawn);
         witness.calls()

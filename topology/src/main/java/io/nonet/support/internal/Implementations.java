@@ -14,7 +14,9 @@ public final class Implementations {
      * @throws IllegalStateException if it is not on the class path
      */
     public static <T> T of(Class<T> service, String artifact) {
-        return ServiceLoader.load(service, service.getClassLoader()).findFirst().orElseThrow(() -> new IllegalStateException(
-                "This needs the artifact io.nonet:" + artifact + ", which is not on the class path. Add it to your dependencies."));
+        return ServiceLoader.load(service, service.getClassLoader())
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("This needs the artifact io.nonet:" + artifact
+                        + ", which is not on the class path. Add it to your dependencies."));
     }
 }

@@ -1,6 +1,7 @@
 package io.nonet.support.internal;
 
 import java.util.Base64;
+
 /** Writes keys and certificates as PEM. */
 public final class Pem {
     private Pem() {}

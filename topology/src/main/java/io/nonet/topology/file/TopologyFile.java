@@ -1,17 +1,16 @@
 package io.nonet.topology.file;
 
-import io.nonet.topology.settings.internal.ConfigurationFiles;
 import io.nonet.topology.Agent;
 import io.nonet.topology.ConfigurationFile;
 import io.nonet.topology.Layout;
 import io.nonet.topology.Role;
 import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
-import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.file.internal.YamlReader;
 import io.nonet.topology.file.internal.YamlReader.Value;
 import io.nonet.topology.profiles.internal.StatedProfile;
+import io.nonet.topology.settings.internal.ConfigurationFiles;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

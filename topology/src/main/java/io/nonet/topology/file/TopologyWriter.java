@@ -95,9 +95,8 @@ final class TopologyWriter {
         flag(0, "connect", topology.connect());
         flag(0, "vault", topology.vault());
         flag(0, "client-disks", topology.clientDisks());
-        List<Agent> named = Stream.of(Agent.values())
-                .filter(topology::namesVersion)
-                .toList();
+        List<Agent> named =
+                Stream.of(Agent.values()).filter(topology::namesVersion).toList();
         boolean namesVault = topology.vault() || !topology.vaultVersion().equals(usual.vaultVersion());
         if (!named.isEmpty() || namesVault) {
             line(0, "versions", "");

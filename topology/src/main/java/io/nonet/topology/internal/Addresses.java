@@ -42,7 +42,7 @@ public record Addresses(Subnet subnet, Map<String, String> byNode) {
      */
     public static Addresses assign(Topology topology, Subnet subnet) {
         List<NodeSpec> nodes = topology.nodes();
-        subnet.requireRoomFor( nodes.size());
+        subnet.requireRoomFor(nodes.size());
         var byNode = new LinkedHashMap<String, String>();
         for (NodeSpec node : nodes) {
             byNode.put(node.name(), subnet.address(Subnet.FIRST_HOST + byNode.size()));

@@ -1,7 +1,8 @@
 package io.nonet.topology.internal;
 
-import java.util.Map;
 import io.nonet.topology.Agent;
+import java.util.Map;
+
 /** What the agents demand of a caller while they have the user's own files, and not those of Nonet. */
 public interface AgentSecurity {
     /** Whether this agent has the user's files. */

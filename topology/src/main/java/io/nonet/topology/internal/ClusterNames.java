@@ -1,12 +1,13 @@
 package io.nonet.topology.internal;
 
-import io.nonet.topology.profiles.internal.AgentProfiles;
-import io.nonet.topology.settings.internal.ConfigurationReader;
-import io.nonet.topology.settings.internal.AgentSetting;
-import java.util.stream.Stream;
-import java.util.Locale;
-import java.util.List;
 import io.nonet.topology.Topology;
+import io.nonet.topology.profiles.internal.AgentProfiles;
+import io.nonet.topology.settings.internal.AgentSetting;
+import io.nonet.topology.settings.internal.ConfigurationReader;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
 /** The names and addresses that belong to the cluster, although no node has them. */
 final class ClusterNames {
     private ClusterNames() {}

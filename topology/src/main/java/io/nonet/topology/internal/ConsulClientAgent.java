@@ -1,8 +1,8 @@
 package io.nonet.topology.internal;
 
-import io.nonet.topology.names.internal.ComponentNames;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
+import io.nonet.topology.names.internal.ComponentNames;
 import java.util.List;
 
 /** Configures a node's Consul agent in client mode. */

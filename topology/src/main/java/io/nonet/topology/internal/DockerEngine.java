@@ -1,12 +1,12 @@
 package io.nonet.topology.internal;
 
-import io.nonet.topology.names.internal.LinuxCapabilities;
-import io.nonet.topology.names.internal.AllowList;
 import io.nonet.support.internal.Resources;
 import io.nonet.topology.ClientSettings;
 import io.nonet.topology.Driver;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
+import io.nonet.topology.names.internal.AllowList;
+import io.nonet.topology.names.internal.LinuxCapabilities;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 

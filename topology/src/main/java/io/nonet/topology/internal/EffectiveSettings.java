@@ -1,14 +1,14 @@
 package io.nonet.topology.internal;
 
-import io.nonet.topology.settings.internal.AgentSettings;
-import io.nonet.topology.profiles.internal.AgentProfiles;
-import io.nonet.topology.settings.internal.Merge;
-import io.nonet.topology.settings.internal.ConfigurationReader;
-import io.nonet.topology.settings.internal.AgentSetting;
-import io.nonet.topology.profiles.internal.FilteredFile;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
+import io.nonet.topology.profiles.internal.AgentProfiles;
+import io.nonet.topology.profiles.internal.FilteredFile;
+import io.nonet.topology.settings.internal.AgentSetting;
+import io.nonet.topology.settings.internal.AgentSettings;
+import io.nonet.topology.settings.internal.ConfigurationReader;
+import io.nonet.topology.settings.internal.Merge;
 import io.nonet.topology.versions.internal.VersionFacts;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,8 +34,7 @@ public final class EffectiveSettings {
 
     /** Returns only the settings that an agent has from the user's {@code --like} folder. */
     public static AgentSettings fromUser(Topology topology, NodeSpec node, Agent agent) {
-        List<FilteredFile> files =
-                AgentProfiles.of(topology).orElseThrow().files(agent, node);
+        List<FilteredFile> files = AgentProfiles.of(topology).orElseThrow().files(agent, node);
         return merge(
                 topology,
                 node,

@@ -1,11 +1,11 @@
 package io.nonet.topology.internal;
 
-import io.nonet.topology.profiles.internal.AgentProfiles;
 import io.nonet.support.internal.MessageText;
-import io.nonet.topology.profiles.internal.FilteredFile;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
+import io.nonet.topology.profiles.internal.AgentProfiles;
+import io.nonet.topology.profiles.internal.FilteredFile;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

@@ -1,23 +1,23 @@
 package io.nonet.topology.internal;
 
-import io.nonet.topology.settings.internal.AgentSettings;
-import io.nonet.topology.profiles.internal.AgentProfiles;
-import io.nonet.topology.settings.internal.ConfigurationReader;
 import io.nonet.support.internal.MessageText;
-import io.nonet.topology.settings.internal.AgentSetting;
-import io.nonet.topology.settings.internal.SettingTable;
-import io.nonet.topology.profiles.internal.FilteredFile;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
-import io.nonet.topology.versions.internal.VersionFacts;
-import io.nonet.topology.versions.internal.VersionRange;
 import io.nonet.topology.Versions;
+import io.nonet.topology.profiles.internal.AgentProfiles;
 import io.nonet.topology.profiles.internal.AgentProfiles.Note;
 import io.nonet.topology.profiles.internal.AgentProfiles.Outcome;
+import io.nonet.topology.profiles.internal.FilteredFile;
+import io.nonet.topology.settings.internal.AgentSetting;
+import io.nonet.topology.settings.internal.AgentSettings;
+import io.nonet.topology.settings.internal.ConfigurationReader;
+import io.nonet.topology.settings.internal.SettingTable;
 import io.nonet.topology.settings.internal.SettingTable.Row;
 import io.nonet.topology.settings.internal.SettingTable.Treatment;
+import io.nonet.topology.versions.internal.VersionFacts;
+import io.nonet.topology.versions.internal.VersionRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -113,7 +113,7 @@ public final class LeftOutSettings {
      * @throws TopologyException if the files have a key that this version lacks
      */
     public static void requireNoneForNamedVersions(Topology topology) {
-        
+
         AgentProfiles.of(topology)
                 .ifPresent(like -> Stream.of(Agent.values())
                         .filter(agent -> topology.namesVersion(agent)

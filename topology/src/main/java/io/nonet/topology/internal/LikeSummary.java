@@ -1,20 +1,20 @@
 package io.nonet.topology.internal;
 
-import io.nonet.topology.profiles.internal.LikeNotes;
-import io.nonet.topology.settings.internal.AgentSettings;
-import io.nonet.topology.profiles.internal.AgentProfiles;
-import io.nonet.topology.settings.internal.ConfigurationWriter;
 import io.nonet.support.internal.MessageText;
-import io.nonet.topology.settings.internal.AgentSetting;
-import io.nonet.topology.profiles.internal.FilteredFile;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Driver;
 import io.nonet.topology.HostVolume;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
+import io.nonet.topology.profiles.internal.AgentProfiles;
 import io.nonet.topology.profiles.internal.AgentProfiles.Note;
 import io.nonet.topology.profiles.internal.AgentProfiles.Outcome;
+import io.nonet.topology.profiles.internal.FilteredFile;
+import io.nonet.topology.profiles.internal.LikeNotes;
+import io.nonet.topology.settings.internal.AgentSetting;
+import io.nonet.topology.settings.internal.AgentSettings;
+import io.nonet.topology.settings.internal.ConfigurationWriter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;

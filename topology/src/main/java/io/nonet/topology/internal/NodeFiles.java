@@ -177,7 +177,8 @@ public final class NodeFiles {
         return ip + ":" + port.number();
     }
 
-
     /** The script that an agent's service runs before each start. */
-    public static String startScript(Agent agent) { return "/etc/nonet/" + agent.label() + "-start.sh"; }
+    public static String startScript(Agent agent) {
+        return "/etc/nonet/" + agent.label() + "-start.sh";
+    }
 }

@@ -1,6 +1,5 @@
 package io.nonet.topology.internal;
 
-import io.nonet.topology.names.internal.LinuxCapabilities;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.topology.Agent;
@@ -11,6 +10,7 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Port;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
+import io.nonet.topology.names.internal.LinuxCapabilities;
 import io.nonet.topology.versions.internal.VersionFacts;
 import java.util.List;
 import java.util.Locale;

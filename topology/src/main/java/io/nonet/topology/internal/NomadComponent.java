@@ -57,8 +57,7 @@ abstract class NomadComponent implements Component {
     /** The vendor's unit stops Nomad with SIGINT. Runit sends SIGTERM if this script fails. */
     private static String stopScript(Topology topology) {
         String ifAskedFor = "grep -Eqs '^[^#/]*leave_on_interrupt\"? *[=:] *\"?true' /etc/nomad.d/user-* && ";
-        return "#!/bin/sh\n" + (topology.like().isPresent() ? "" : ifAskedFor)
-                + "kill -INT \"$(cat supervise/pid)\"\n";
+        return "#!/bin/sh\n" + (topology.like().isPresent() ? "" : ifAskedFor) + "kill -INT \"$(cat supervise/pid)\"\n";
     }
 
     /**

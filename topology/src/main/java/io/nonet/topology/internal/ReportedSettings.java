@@ -1,15 +1,15 @@
 package io.nonet.topology.internal;
 
-import io.nonet.topology.settings.internal.AgentSettings;
-import io.nonet.topology.settings.internal.Merge;
-import io.nonet.topology.settings.internal.ConfigurationWriter;
-import io.nonet.support.internal.MessageText;
-import io.nonet.topology.settings.internal.AgentSetting;
-import io.nonet.topology.settings.internal.SettingTable;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.nonet.support.internal.MessageText;
 import io.nonet.topology.Agent;
+import io.nonet.topology.settings.internal.AgentSetting;
 import io.nonet.topology.settings.internal.AgentSetting.Form;
+import io.nonet.topology.settings.internal.AgentSettings;
+import io.nonet.topology.settings.internal.ConfigurationWriter;
+import io.nonet.topology.settings.internal.Merge;
+import io.nonet.topology.settings.internal.SettingTable;
 import io.nonet.topology.settings.internal.SettingTable.Row;
 import io.nonet.topology.settings.internal.SettingTable.Treatment;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package io.nonet.topology.internal;
 
-import io.nonet.topology.names.internal.AllowList;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Port;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
+import io.nonet.topology.names.internal.AllowList;
 import io.nonet.topology.versions.internal.VersionFacts;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,14 +1,14 @@
 package io.nonet.topology.internal;
 
+import io.nonet.topology.Agent;
 import io.nonet.topology.profiles.internal.AgentText;
-import io.nonet.topology.settings.internal.HclLexer;
-import io.nonet.topology.settings.internal.ConfigurationWriter;
-import io.nonet.topology.settings.internal.ConfigurationReader;
 import io.nonet.topology.settings.internal.AgentSetting;
+import io.nonet.topology.settings.internal.ConfigurationReader;
+import io.nonet.topology.settings.internal.ConfigurationReader.Piece;
+import io.nonet.topology.settings.internal.ConfigurationWriter;
+import io.nonet.topology.settings.internal.HclLexer;
 import io.nonet.topology.settings.internal.MissingValue;
 import io.nonet.topology.settings.internal.SettingTable;
-import io.nonet.topology.Agent;
-import io.nonet.topology.settings.internal.ConfigurationReader.Piece;
 import io.nonet.topology.settings.internal.SettingTable.Row;
 import java.util.ArrayList;
 import java.util.Comparator;

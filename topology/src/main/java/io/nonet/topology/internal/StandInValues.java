@@ -1,12 +1,12 @@
 package io.nonet.topology.internal;
 
+import io.nonet.topology.Agent;
 import io.nonet.topology.settings.internal.AgentSetting;
-import io.nonet.topology.settings.internal.SettingWords;
 import io.nonet.topology.settings.internal.MissingValue;
 import io.nonet.topology.settings.internal.SettingTable;
-import io.nonet.topology.Agent;
 import io.nonet.topology.settings.internal.SettingTable.Row;
 import io.nonet.topology.settings.internal.SettingTable.Treatment;
+import io.nonet.topology.settings.internal.SettingWords;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,17 +1,17 @@
 package io.nonet.topology.internal;
 
-import io.nonet.topology.profiles.internal.AgentProfiles;
-import io.nonet.topology.profiles.internal.AgentText;
-import io.nonet.support.internal.MessageText;
-import io.nonet.topology.settings.internal.AgentSetting;
-import io.nonet.topology.settings.internal.SettingTable;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.nonet.support.internal.MessageText;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
+import io.nonet.topology.profiles.internal.AgentProfiles;
 import io.nonet.topology.profiles.internal.AgentProfiles.Profile;
+import io.nonet.topology.profiles.internal.AgentText;
+import io.nonet.topology.settings.internal.AgentSetting;
 import io.nonet.topology.settings.internal.ConfigurationReader.Piece;
+import io.nonet.topology.settings.internal.SettingTable;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

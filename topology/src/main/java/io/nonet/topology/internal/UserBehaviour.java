@@ -1,15 +1,15 @@
 package io.nonet.topology.internal;
 
-import io.nonet.topology.settings.internal.AgentSettings;
-import io.nonet.topology.profiles.internal.AgentProfiles;
-import io.nonet.topology.settings.internal.ConfigurationWriter;
-import io.nonet.topology.settings.internal.ConfigurationReader;
-import io.nonet.topology.settings.internal.AgentSetting;
-import io.nonet.topology.settings.internal.SettingWords;
-import io.nonet.topology.settings.internal.SettingTable;
-import io.nonet.topology.profiles.internal.FilteredFile;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.topology.Agent;
+import io.nonet.topology.profiles.internal.AgentProfiles;
+import io.nonet.topology.profiles.internal.FilteredFile;
+import io.nonet.topology.settings.internal.AgentSetting;
+import io.nonet.topology.settings.internal.AgentSettings;
+import io.nonet.topology.settings.internal.ConfigurationReader;
+import io.nonet.topology.settings.internal.ConfigurationWriter;
+import io.nonet.topology.settings.internal.SettingTable;
+import io.nonet.topology.settings.internal.SettingWords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;

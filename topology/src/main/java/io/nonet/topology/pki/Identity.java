@@ -1,8 +1,8 @@
 package io.nonet.topology.pki;
 
-import io.nonet.support.internal.Pem;
 import static java.util.Objects.requireNonNull;
 
+import io.nonet.support.internal.Pem;
 import java.io.IOException;
 import java.io.StringReader;
 import org.bouncycastle.openssl.PEMKeyPair;
@@ -36,8 +36,7 @@ public record Identity(String certificatePem, String privateKeyPem) {
             return new Identity(
                     certificatePem,
                     parser.readObject() instanceof PEMKeyPair pair
-                            ? Pem.pem(
-                                    "PRIVATE KEY", pair.getPrivateKeyInfo().getEncoded())
+                            ? Pem.pem("PRIVATE KEY", pair.getPrivateKeyInfo().getEncoded())
                             : keyPem);
         } catch (IOException e) {
             throw new PkiException("reading a private key", e);

@@ -1,13 +1,13 @@
 package io.nonet.topology.internal;
 
-import io.nonet.topology.profiles.internal.AgentText;
-import io.nonet.topology.settings.internal.ConfigurationReader;
-import io.nonet.topology.settings.internal.MissingValue;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.nonet.topology.Agent;
+import io.nonet.topology.profiles.internal.AgentText;
+import io.nonet.topology.settings.internal.ConfigurationReader;
+import io.nonet.topology.settings.internal.MissingValue;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Base64;

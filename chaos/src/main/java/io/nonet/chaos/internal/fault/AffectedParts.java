@@ -1,9 +1,9 @@
 package io.nonet.chaos.internal.fault;
 
-import io.nonet.chaos.NodeFault;
 import io.nonet.chaos.AgentFault;
-import io.nonet.chaos.ServiceFault;
 import io.nonet.chaos.Fault;
+import io.nonet.chaos.NodeFault;
+import io.nonet.chaos.ServiceFault;
 import io.nonet.chaos.link.LinkFault;
 import io.nonet.chaos.link.Partition;
 import io.nonet.chaos.link.Way;

@@ -1,12 +1,13 @@
 package io.nonet.chaos.internal.fault;
 
-import io.nonet.cluster.internal.running.AgentSystems;
-import io.nonet.cluster.internal.Machines;
+import io.nonet.chaos.CpuStarvationFault;
 import io.nonet.chaos.FaultException;
 import io.nonet.cluster.Cluster;
-import io.nonet.chaos.CpuStarvationFault;
-import java.util.function.Predicate;
 import io.nonet.cluster.MachineException;
+import io.nonet.cluster.internal.Machines;
+import io.nonet.cluster.internal.running.AgentSystems;
+import java.util.function.Predicate;
+
 /** The mechanism of {@link CpuStarvationFault}, which starves an agent of processor time. */
 final class CpuStarvation extends NodeMechanism<CpuStarvationFault> {
     /** The number of times that the state of the agent's process is read, 10 ms apart: over two periods of the fault. */
@@ -57,83 +58,86 @@ final class CpuStarvation extends NodeMechanism<CpuStarvationFault> {
                 return $starved
             }
             """;
-static final Leftover LEFTOVER = new Leftover(FUNCTIONS + "feed $agent", "had hardly any processor time");
 
-        private volatile String lastSeen = "not seen yet";
+    static final Leftover LEFTOVER = new Leftover(FUNCTIONS + "feed $agent", "had hardly any processor time");
 
-        CpuStarvation(CpuStarvationFault fault, Cluster cluster, Machines machines, AgentSystems systems, FaultJournal journal) {
-            super(fault, cluster, machines, systems, journal);
+    private volatile String lastSeen = "not seen yet";
+
+    CpuStarvation(
+            CpuStarvationFault fault, Cluster cluster, Machines machines, AgentSystems systems, FaultJournal journal) {
+        super(fault, cluster, machines, systems, journal);
+    }
+
+    @Override
+    void checkBefore() {
+        requireNoDiskFault(fault.service());
+        requireRunning(fault.service());
+        Seen seen = look();
+        if (seen.stopped() > 0 || !seen.connection().startsWith("closed ")) {
+            throw new FaultException(target + " does not run all the time already: it is " + seen);
         }
+    }
 
-        @Override
-        void checkBefore() {
-            requireNoDiskFault(fault.service());
-            requireRunning(fault.service());
+    @Override
+    void inject() {
+        change(FUNCTIONS + "starve " + fault.agent().label());
+    }
+
+    @Override
+    void heal() {
+        sh(FUNCTIONS + "feed " + fault.agent().label());
+    }
+
+    @Override
+    String awaitEffect() {
+        return await(
+                "hardly runs, and is late",
+                seen -> seen.stopped() >= LEAST_STOPPED && seen.connectionMillis() >= LEAST_WAIT_MS);
+    }
+
+    @Override
+    String awaitHealed() {
+        return await("runs all the time, and answers", seen -> seen.stopped() == 0 && answers(fault.service()));
+    }
+
+    /** Returns what was seen last. */
+    private String await(String what, Predicate<Seen> expected) {
+        await(what, () -> {
             Seen seen = look();
-            if (seen.stopped() > 0 || !seen.connection().startsWith("closed ")) {
-                throw new FaultException(target + " does not run all the time already: it is " + seen);
-            }
-        }
+            lastSeen = seen.toString();
+            return expected.test(seen);
+        });
+        return lastSeen;
+    }
 
-        @Override
-        void inject() {
-            change(FUNCTIONS + "starve " + fault.agent().label());
-        }
+    @Override
+    String state() {
+        return lastSeen;
+    }
 
-        @Override
-        void heal() {
-            sh(FUNCTIONS + "feed " + fault.agent().label());
+    @Override
+    boolean isLost() {
+        String seen = read(FUNCTIONS + "starves \"$(cat /run/nonet-cpu-starvation-"
+                + fault.agent().label() + " 2>/dev/null)\" && echo starved || echo fed");
+        if (seen.isEmpty()) {
+            throw new MachineException(
+                    fault.node(), "cannot read whether " + fault.agent().label() + " is starved");
         }
+        return seen.equals("fed");
+    }
 
-        @Override
-        String awaitEffect() {
-            return await(
-                    "hardly runs, and is late",
-                    seen -> seen.stopped() >= LEAST_STOPPED && seen.connectionMillis() >= LEAST_WAIT_MS);
+    private Seen look() {
+        String stopped = read("process=$(cat /etc/service/" + fault.agent().label() + "/supervise/pid);"
+                + " for look in $(seq " + LOOKS + "); do"
+                + " read -r number name state rest </proc/$process/stat; echo $state; sleep 0.01;"
+                + " done | grep -c T");
+        String connection = connect(fault.agent());
+        if (stopped.isEmpty() || connection.isEmpty()) {
+            throw new MachineException(
+                    fault.node(), "cannot see how " + fault.agent().label() + " runs");
         }
-
-        @Override
-        String awaitHealed() {
-            return await("runs all the time, and answers", seen -> seen.stopped() == 0 && answers(fault.service()));
-        }
-
-        /** Returns what was seen last. */
-        private String await(String what, Predicate<Seen> expected) {
-            await(what, () -> {
-                Seen seen = look();
-                lastSeen = seen.toString();
-                return expected.test(seen);
-            });
-            return lastSeen;
-        }
-
-        @Override
-        String state() {
-            return lastSeen;
-        }
-
-        @Override
-        boolean isLost() {
-            String seen = read(FUNCTIONS + "starves \"$(cat /run/nonet-cpu-starvation-" + fault.agent().label()
-                    + " 2>/dev/null)\" && echo starved || echo fed");
-            if (seen.isEmpty()) {
-                throw new MachineException(fault.node(), "cannot read whether " + fault.agent().label() + " is starved");
-            }
-            return seen.equals("fed");
-        }
-
-        private Seen look() {
-            String stopped = read("process=$(cat /etc/service/" + fault.agent().label() + "/supervise/pid);"
-                    + " for look in $(seq " + LOOKS + "); do"
-                    + " read -r number name state rest </proc/$process/stat; echo $state; sleep 0.01;"
-                    + " done | grep -c T");
-            String connection = connect(fault.agent());
-            if (stopped.isEmpty() || connection.isEmpty()) {
-                throw new MachineException(fault.node(), "cannot see how " + fault.agent().label() + " runs");
-            }
-            return new Seen(Integer.parseInt(stopped), connection);
-        }
-    
+        return new Seen(Integer.parseInt(stopped), connection);
+    }
 
     /**
      * How an agent runs.

@@ -1,8 +1,8 @@
 package io.nonet.chaos.internal.fault;
 
-import io.nonet.chaos.ActiveFault;
 import static java.util.Objects.requireNonNull;
 
+import io.nonet.chaos.ActiveFault;
 import java.util.Optional;
 
 /**

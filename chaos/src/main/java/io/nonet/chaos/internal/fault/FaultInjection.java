@@ -1,23 +1,23 @@
 package io.nonet.chaos.internal.fault;
 
-import io.nonet.cluster.internal.running.Readiness;
-import io.nonet.cluster.internal.running.AgentSystems;
-import io.nonet.cluster.internal.running.ClusterClients;
 import static io.nonet.observe.Observation.Fault.ENDED_EARLY;
-import io.nonet.cluster.Cluster;
-import io.nonet.chaos.VacuousFaultException;
+
+import io.nonet.chaos.ActiveFault;
+import io.nonet.chaos.Fault;
+import io.nonet.chaos.FaultException;
 import io.nonet.chaos.Injection;
 import io.nonet.chaos.NodeFault;
-import io.nonet.chaos.Fault;
-import io.nonet.chaos.ActiveFault;
-import io.nonet.chaos.FaultException;
-
+import io.nonet.chaos.VacuousFaultException;
 import io.nonet.chaos.link.internal.LinkException;
 import io.nonet.client.ClientException;
+import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NotReadyException;
 import io.nonet.cluster.internal.Waiting;
+import io.nonet.cluster.internal.running.AgentSystems;
+import io.nonet.cluster.internal.running.ClusterClients;
+import io.nonet.cluster.internal.running.Readiness;
 import io.nonet.observe.FaultStage;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Timeline;
@@ -37,10 +37,10 @@ public final class FaultInjection implements Injection {
     private static final Logger LOG = LoggerFactory.getLogger(FaultInjection.class);
 
     private final Cluster cluster;
-private final ClusterClients clients;
-private final AgentSystems systems;
-private final Readiness readiness;
-final FaultJournal journal;
+    private final ClusterClients clients;
+    private final AgentSystems systems;
+    private final Readiness readiness;
+    final FaultJournal journal;
     private final ActiveFault active;
     final Mechanism mechanism;
     private final long orderedAt;
@@ -48,40 +48,47 @@ final FaultJournal journal;
     private volatile boolean wasAwaited;
     private final AtomicBoolean isClosed = new AtomicBoolean();
 
-    FaultInjection(Cluster cluster, ClusterClients clients, AgentSystems systems, Readiness readiness, FaultJournal journal, ActiveFault active, Mechanism mechanism, long orderedAt) {
-        this.cluster = cluster; this.clients = clients; this.systems = systems; this.readiness = readiness; this.journal = journal;
+    FaultInjection(
+            Cluster cluster,
+            ClusterClients clients,
+            AgentSystems systems,
+            Readiness readiness,
+            FaultJournal journal,
+            ActiveFault active,
+            Mechanism mechanism,
+            long orderedAt) {
+        this.cluster = cluster;
+        this.clients = clients;
+        this.systems = systems;
+        this.readiness = readiness;
+        this.journal = journal;
         this.active = active;
         this.mechanism = mechanism;
         this.orderedAt = orderedAt;
     }
 
-
-@Override
-public String id() {
+    @Override
+    public String id() {
         return active.id();
     }
 
-
-@Override
-public Fault fault() {
+    @Override
+    public Fault fault() {
         return active.fault();
     }
 
-
-@Override
-public long orderedAt() {
+    @Override
+    public long orderedAt() {
         return orderedAt;
     }
 
-
-@Override
-public boolean isActive() {
+    @Override
+    public boolean isActive() {
         return journal.find(active).isPresent();
     }
 
-
-@Override
-public String awaitEffect() {
+    @Override
+    public String awaitEffect() {
         try {
             String proof = mechanism.awaitEffect();
             journal.saveProof(active, proof);
@@ -92,13 +99,15 @@ public String awaitEffect() {
         }
     }
 
-
-@Override
-public void heal() {
-if (!healed) {
-journal.lockedFor(List.of(fault()), () -> { healUnderLock(); return this; });
-}
-}
+    @Override
+    public void heal() {
+        if (!healed) {
+            journal.lockedFor(List.of(fault()), () -> {
+                healUnderLock();
+                return this;
+            });
+        }
+    }
 
     boolean isHealed() {
         return healed;
@@ -155,34 +164,31 @@ journal.lockedFor(List.of(fault()), () -> { healUnderLock(); return this; });
                 .anyMatch(seen -> seen.observation().stage() == FaultStage.HEALED);
     }
 
-
-@Override
-public String awaitHealed() {
+    @Override
+    public String awaitHealed() {
         wasAwaited = true;
         String proof = mechanism.awaitHealed();
         record(FaultStage.HEAL_PROVED, proof);
         return proof;
     }
 
-
-@Override
-public void requireMetTraffic() {
+    @Override
+    public void requireMetTraffic() {
         mechanism.vacuity().ifPresent(why -> {
             throw new VacuousFaultException(fault().description() + ": " + why, new FaultException(why));
         });
     }
 
-
-@Override
-public Duration awaitHealthy(Duration limit) {
+    @Override
+    public Duration awaitHealthy(Duration limit) {
         Timeline timeline = cluster.timeline();
         String name = "the cluster is ready again after " + FaultRecords.label(active);
         String checkId = "ready-after-" + id() + "-" + fault().kind();
-        String expected =
-                "within " + systems.withSlack(limit).toSeconds() + " s";
+        String expected = "within " + systems.withSlack(limit).toSeconds() + " s";
         long start = timeline.nanos();
         try {
-            readiness.check()
+            readiness
+                    .check()
                     .heal(limit)
                     .ifPresent(took -> timeline.record(
                             Observation.Check.of(name, true, expected, "after " + took.toMillis() + " ms")
@@ -195,12 +201,13 @@ public Duration awaitHealthy(Duration limit) {
         return timeline.since(start);
     }
 
-
-@Override
-public void close() {
-heal();
-if (journal.read().isEmpty() && !Thread.currentThread().isInterrupted()) { awaitUsable(); }
-}
+    @Override
+    public void close() {
+        heal();
+        if (journal.read().isEmpty() && !Thread.currentThread().isInterrupted()) {
+            awaitUsable();
+        }
+    }
 
     /** Does nothing the second time. */
     void awaitUsable() {
@@ -234,12 +241,13 @@ if (journal.read().isEmpty() && !Thread.currentThread().isInterrupted()) { await
         Topology topology = cluster.topology();
         if (fault() instanceof NodeFault && topology.acl() && topology.hasConsul()) {
             Waiting.await("Consul on " + node.name() + " accepts tokens")
-                    .atMost(Duration.ofMinutes(1)
-                            .plus(systems.consul().timers().slack()))
+                    .atMost(Duration.ofMinutes(1).plus(systems.consul().timers().slack()))
                     .ignoreExceptionsInstanceOf(ClientException.class)
                     .untilAsserted(() -> cluster.consul(node).agent().self());
         }
     }
 
-void record(FaultStage stage, String detail) { FaultRecords.record(cluster.timeline(), active, stage, detail); }
+    void record(FaultStage stage, String detail) {
+        FaultRecords.record(cluster.timeline(), active, stage, detail);
+    }
 }

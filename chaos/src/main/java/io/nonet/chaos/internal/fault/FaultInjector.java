@@ -1,41 +1,38 @@
 package io.nonet.chaos.internal.fault;
 
-import java.util.function.Function;
-import java.util.function.UnaryOperator;
-import io.nonet.chaos.UnsupportedFaultException;
+import io.nonet.chaos.ActiveFault;
+import io.nonet.chaos.Chaos;
+import io.nonet.chaos.Fault;
+import io.nonet.chaos.FaultException;
 import io.nonet.chaos.Healed;
 import io.nonet.chaos.Injection;
-import io.nonet.chaos.ProcessFault;
-import io.nonet.chaos.NodeFault;
-import io.nonet.chaos.Chaos;
-import io.nonet.chaos.NetworkFault;
-import io.nonet.chaos.MachineFault;
-import io.nonet.chaos.ServiceFault;
-import io.nonet.chaos.Fault;
 import io.nonet.chaos.Injections;
-import io.nonet.chaos.ActiveFault;
-import io.nonet.chaos.FaultException;
+import io.nonet.chaos.MachineFault;
+import io.nonet.chaos.NetworkFault;
+import io.nonet.chaos.NodeFault;
+import io.nonet.chaos.ProcessFault;
+import io.nonet.chaos.ServiceFault;
 import io.nonet.chaos.TaskPartition;
-import java.time.Duration;
-import io.nonet.topology.Agent;
-import io.nonet.cluster.Endpoint;
-import io.nonet.chaos.link.Scope;
+import io.nonet.chaos.UnsupportedFaultException;
 import io.nonet.chaos.link.Effect;
-import io.nonet.cluster.internal.running.RunningCluster;
-
-import io.nonet.chaos.link.internal.LinkControl;
 import io.nonet.chaos.link.LinkFault;
 import io.nonet.chaos.link.Partition;
+import io.nonet.chaos.link.Scope;
+import io.nonet.chaos.link.internal.LinkControl;
 import io.nonet.chaos.link.internal.TaskTraffic;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Endpoint;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.observe.FaultStage;
 import io.nonet.observe.Observation;
+import io.nonet.topology.Agent;
 import io.nonet.topology.Link;
 import io.nonet.topology.NodeSpec;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -45,37 +42,50 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** Injects faults into one cluster, and heals them. It also has what commands need beyond the API. Thread-safe. */
 public final class FaultInjector implements Chaos {
     private final RunningCluster cluster;
     final FaultJournal journal;
     private final LinkControl linkControl;
-final InjectedFaults faults;
+    final InjectedFaults faults;
 
-public FaultInjector(RunningCluster cluster) { this(cluster, UnaryOperator.identity()); }
+    public FaultInjector(RunningCluster cluster) {
+        this(cluster, UnaryOperator.identity());
+    }
 
-/** @param standIn lets a test put fakes in the place of the real mechanisms */
-FaultInjector(RunningCluster cluster, UnaryOperator<Function<Fault, Mechanism>> standIn) {
-this.cluster = cluster;
-this.journal = new FaultJournal(cluster.directory());
-this.linkControl = new LinkControl(cluster, cluster.machines());
-this.faults = new InjectedFaults(cluster, cluster.clients(), cluster.systems(), cluster.readiness(), journal, standIn.apply(new Mechanisms(cluster, cluster.machines(), cluster.systems(), journal, linkControl)::of));
-}
+    /** @param standIn lets a test put fakes in the place of the real mechanisms */
+    FaultInjector(RunningCluster cluster, UnaryOperator<Function<Fault, Mechanism>> standIn) {
+        this.cluster = cluster;
+        this.journal = new FaultJournal(cluster.directory());
+        this.linkControl = new LinkControl(cluster, cluster.machines());
+        this.faults = new InjectedFaults(
+                cluster,
+                cluster.clients(),
+                cluster.systems(),
+                cluster.readiness(),
+                journal,
+                standIn.apply(
+                        new Mechanisms(cluster, cluster.machines(), cluster.systems(), journal, linkControl)::of));
+    }
 
-/** Lets {@link Chaos#on} find this class. */
-public static final class Provider implements Chaos.Factory {
-@Override
-public Chaos on(Cluster cluster) { return new FaultInjector(RunningCluster.of(cluster)); }
-}
+    /** Lets {@link Chaos#on} find this class. */
+    public static final class Provider implements Chaos.Factory {
+        @Override
+        public Chaos on(Cluster cluster) {
+            return new FaultInjector(RunningCluster.of(cluster));
+        }
+    }
 
     @Override
-public Injection inject(Fault fault) {
+    public Injection inject(Fault fault) {
         return injectAll(List.of(fault)).each().get(0);
     }
 
     @Override
-public Injections injectAll(List<? extends Fault> faults) {
+    public Injections injectAll(List<? extends Fault> faults) {
         Map<Fault, Mechanism> mechanisms = new LinkedHashMap<>();
         faults.forEach(fault -> mechanisms.computeIfAbsent(adaptToKernel(fault), this.faults::mechanism));
         mechanisms.values().forEach(Mechanism::checkApplies);
@@ -127,7 +137,15 @@ public Injections injectAll(List<? extends Fault> faults) {
                 long orderedAt = cluster.timeline().nanos();
                 ActiveFault added = journal.add(fault, cluster.timeline().instant());
                 mechanism.id = added.id();
-                FaultInjection injection = new FaultInjection(cluster, cluster.clients(), cluster.systems(), cluster.readiness(), journal, added, mechanism, orderedAt);
+                FaultInjection injection = new FaultInjection(
+                        cluster,
+                        cluster.clients(),
+                        cluster.systems(),
+                        cluster.readiness(),
+                        journal,
+                        added,
+                        mechanism,
+                        orderedAt);
                 recorded.add(injection);
                 if (fault instanceof NodeFault) {
                     onNodes.add(injection);
@@ -173,7 +191,7 @@ public Injections injectAll(List<? extends Fault> faults) {
     }
 
     @Override
-public List<ActiveFault> active() {
+    public List<ActiveFault> active() {
         return journal.read();
     }
 
@@ -213,7 +231,7 @@ public List<ActiveFault> active() {
     }
 
     @Override
-public Healed healAll() {
+    public Healed healAll() {
         return new HealAll(cluster, cluster.machines(), cluster.readiness(), faults, linkControl, false).run();
     }
 
@@ -222,50 +240,43 @@ public Healed healAll() {
         return new HealAll(cluster, cluster.machines(), cluster.readiness(), faults, linkControl, true).run();
     }
 
-
-
-    
     @Override
-public Injection isolate(NodeSpec node) {
+    public Injection isolate(NodeSpec node) {
         return injectAndVerify(
                 node,
                 TaskPartition.isolating(
                         List.of(node), LinkFault.drop(Partition.isolate(cluster.topology(), node.name()))));
     }
 
-    
     @Override
-public Injection powerOff(NodeSpec node) {
+    public Injection powerOff(NodeSpec node) {
         return injectAndVerify(node, new MachineFault(node.name()));
     }
 
-    
     @Override
-public Injection kill(NodeSpec node, Agent agent) {
+    public Injection kill(NodeSpec node, Agent agent) {
         return injectAndVerify(node, new ProcessFault(node, Service.of(agent), ProcessFault.Action.KILL));
     }
 
-    
     @Override
-public Injection kill(Endpoint agent) {
+    public Injection kill(Endpoint agent) {
         return kill(agent.node(), agent.agent());
     }
 
-    
     @Override
-public Injection cutOff(Endpoint agent) {
+    public Injection cutOff(Endpoint agent) {
         return onTheWayTo(
                 agent, Partition.halves(List.of(Link.HOST, agent.node().name())), new Effect.Drop());
     }
 
-    
     @Override
-public Injection slowDown(Endpoint agent, Duration delay) {
+    public Injection slowDown(Endpoint agent, Duration delay) {
         return onTheWayTo(
                 agent,
                 Partition.oneWay(List.of(agent.node().name()), List.of(Link.HOST)),
                 new Effect.Latency(delay, Duration.ZERO));
     }
+
     private Injection onTheWayTo(Endpoint endpoint, Partition ways, Effect effect) {
         Agent agent = endpoint.agent();
         if (cluster.topology().nodes(agent.servers()).equals(List.of(endpoint.node()))) {
@@ -296,11 +307,18 @@ public Injection slowDown(Endpoint agent, Duration delay) {
         }
     }
 
-/** The injection with this id, which may be of another process; empty if there is none. */
-public Optional<Injection> injection(String id) { return active().stream().filter(fault -> fault.id().equals(id)).findFirst().map(faults::injection); }
+    /** The injection with this id, which may be of another process; empty if there is none. */
+    public Optional<Injection> injection(String id) {
+        return active().stream()
+                .filter(fault -> fault.id().equals(id))
+                .findFirst()
+                .map(faults::injection);
+    }
 
-/** Makes all links match the active faults again; see {@link #adrift}. */
-public void reapply() { new FaultFollowing(cluster, cluster.machines(), faults, linkControl).reapply(); }
+    /** Makes all links match the active faults again; see {@link #adrift}. */
+    public void reapply() {
+        new FaultFollowing(cluster, cluster.machines(), faults, linkControl).reapply();
+    }
 
     /**
      * Runs calls of {@link io.nonet.cluster.NodeChanges}, and lets the active faults follow. A fault of a node's machine or agent ends with
@@ -309,5 +327,7 @@ public void reapply() { new FaultFollowing(cluster, cluster.machines(), faults, 
      * @param nodes those that are removed, replaced or wiped
      * @throws UnsupportedFaultException if a fault of a service is active; nothing was changed
      */
-    public void following(List<NodeSpec> nodes, Runnable change) { new FaultFollowing(cluster, cluster.machines(), faults, linkControl).during(nodes, change); }
+    public void following(List<NodeSpec> nodes, Runnable change) {
+        new FaultFollowing(cluster, cluster.machines(), faults, linkControl).during(nodes, change);
+    }
 }

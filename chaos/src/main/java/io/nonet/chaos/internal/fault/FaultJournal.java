@@ -1,24 +1,23 @@
 package io.nonet.chaos.internal.fault;
 
-import io.nonet.chaos.link.LinkFault;
-import io.nonet.topology.Role;
-import io.nonet.cluster.Service;
-import java.util.LinkedHashMap;
-import io.nonet.topology.NodeSpec;
-import io.nonet.chaos.ProcessFault;
-import io.nonet.chaos.NodeFault;
-import io.nonet.chaos.MachineFault;
-import io.nonet.chaos.Fault;
-import io.nonet.chaos.ActiveFault;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
+import io.nonet.chaos.ActiveFault;
+import io.nonet.chaos.Fault;
+import io.nonet.chaos.MachineFault;
+import io.nonet.chaos.NodeFault;
+import io.nonet.chaos.ProcessFault;
+import io.nonet.chaos.link.LinkFault;
 import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Waiting;
-import io.nonet.support.internal.FileErrors;
 import io.nonet.observe.files.internal.OwnerOnly;
+import io.nonet.support.internal.FileErrors;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Role;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.CharacterCodingException;
@@ -26,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -225,7 +225,6 @@ record FaultJournal(ClusterDirectory directory) {
         return EnvironmentUnusableException.unwritable(verb + " " + file, cause);
     }
 
-
     /** The fault that keeps a Nomad client from starting: it waits for its Consul agent and its Docker engine. */
     Optional<ActiveFault> blockerOfNomad(NodeSpec node) {
         return read().stream()
@@ -244,5 +243,4 @@ record FaultJournal(ClusterDirectory directory) {
         }
         return faults;
     }
-
 }

@@ -1,8 +1,8 @@
 package io.nonet.chaos.internal.fault;
 
 import io.nonet.chaos.Injection;
-import io.nonet.chaos.NodeFault;
 import io.nonet.chaos.Injections;
+import io.nonet.chaos.NodeFault;
 import io.nonet.cluster.internal.Parallel;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -19,15 +19,13 @@ public record InjectionGroup(List<FaultInjection> all) implements Injections {
         all = List.copyOf(all);
     }
 
-
-@Override
-public Map<Injection, String> awaitEffect() {
+    @Override
+    public Map<Injection, String> awaitEffect() {
         return prove(FaultInjection::awaitEffect);
     }
 
-
-@Override
-public void heal() {
+    @Override
+    public void heal() {
         List<FaultInjection> left =
                 all.stream().filter(injection -> !injection.isHealed()).toList();
         if (!left.isEmpty()) {
@@ -40,15 +38,13 @@ public void heal() {
         }
     }
 
-
-@Override
-public Map<Injection, String> awaitHealed() {
+    @Override
+    public Map<Injection, String> awaitHealed() {
         return prove(FaultInjection::awaitHealed);
     }
 
-
-@Override
-public void close() {
+    @Override
+    public void close() {
         heal();
         if (!all.isEmpty()
                 && all.get(0).journal.read().isEmpty()
@@ -93,10 +89,14 @@ public void close() {
         }
     }
 
+    @Override
+    public List<Injection> each() {
+        return List.copyOf(all);
+    }
 
-@Override
-public List<Injection> each() { return List.copyOf(all); }
-
-/** @param injections into one cluster */
-public static Injections of(List<Injection> injections) { return new InjectionGroup(injections.stream().map(FaultInjection.class::cast).toList()); }
+    /** @param injections into one cluster */
+    public static Injections of(List<Injection> injections) {
+        return new InjectionGroup(
+                injections.stream().map(FaultInjection.class::cast).toList());
+    }
 }

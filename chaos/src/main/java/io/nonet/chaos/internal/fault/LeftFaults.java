@@ -1,8 +1,8 @@
 package io.nonet.chaos.internal.fault;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.chaos.Injections;
 import io.nonet.cluster.internal.reset.FaultHealer;
+import io.nonet.cluster.internal.running.RunningCluster;
 import java.util.List;
 
 /** Lets the reset between tests heal faults. */

@@ -1,21 +1,21 @@
 package io.nonet.chaos.internal.fault;
 
-import io.nonet.cluster.internal.running.AgentSystems;
-import io.nonet.cluster.internal.Machines;
-import io.nonet.chaos.UnsupportedFaultException;
-import io.nonet.chaos.NodeFault;
 import io.nonet.chaos.AgentFault;
-import io.nonet.chaos.DiskFault;
 import io.nonet.chaos.CpuStarvationFault;
-import io.nonet.chaos.FaultException;
+import io.nonet.chaos.DiskFault;
 import io.nonet.chaos.Fault.Footprint;
+import io.nonet.chaos.FaultException;
+import io.nonet.chaos.NodeFault;
+import io.nonet.chaos.UnsupportedFaultException;
 import io.nonet.client.vault.VaultClient;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.internal.Waiting;
+import io.nonet.cluster.internal.running.AgentSystems;
 import io.nonet.observe.internal.WaitNotice;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
@@ -54,7 +54,7 @@ abstract class NodeMechanism<F extends NodeFault> extends Mechanism {
     final F fault;
     private final Duration limit;
     final Cluster cluster;
-final AgentSystems systems;
+    final AgentSystems systems;
     final Machine machine;
     /** The affected agent or machine, such as {@code consul-0/consul}; messages begin with it. */
     final String target;
@@ -64,11 +64,13 @@ final AgentSystems systems;
     }
 
     /** @param limit how long the fault may take to show its effect, and how long its end may take, on a host of usual speed */
-    NodeMechanism(F fault, Cluster cluster, Machines machines, AgentSystems systems, FaultJournal journal, Duration limit) {
+    NodeMechanism(
+            F fault, Cluster cluster, Machines machines, AgentSystems systems, FaultJournal journal, Duration limit) {
         this.journal = journal;
         this.fault = fault;
         this.limit = limit;
-        this.cluster = cluster; this.systems = systems;
+        this.cluster = cluster;
+        this.systems = systems;
         this.machine = machines.of(fault.node());
         this.target = fault.targets().get(0);
     }

@@ -1,14 +1,14 @@
 package io.nonet.chaos.internal.fault;
 
-import io.nonet.cluster.internal.Machines;
-import io.nonet.chaos.UnsupportedFaultException;
-import io.nonet.chaos.FaultException;
 import static java.util.Objects.requireNonNull;
 
+import io.nonet.chaos.FaultException;
+import io.nonet.chaos.UnsupportedFaultException;
 import io.nonet.chaos.link.internal.TaskOrder;
 import io.nonet.chaos.link.internal.TaskProbe.Seen;
 import io.nonet.chaos.link.internal.TaskTraffic;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.topology.TopologyException;
 import java.time.Duration;

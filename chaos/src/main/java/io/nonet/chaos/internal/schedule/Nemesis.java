@@ -1,12 +1,11 @@
 package io.nonet.chaos.internal.schedule;
 
 import io.nonet.chaos.Chaos;
-import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.chaos.FaultException;
-import io.nonet.chaos.internal.fault.FaultInjector;
 import io.nonet.chaos.Injection;
 import io.nonet.chaos.UnsupportedFaultException;
 import io.nonet.chaos.VacuousFaultException;
+import io.nonet.chaos.internal.fault.FaultInjector;
 import io.nonet.chaos.internal.schedule.Schedule.Entry;
 import io.nonet.chaos.internal.schedule.Schedule.Step;
 import io.nonet.chaos.internal.schedule.ScheduleEvent.What;
@@ -14,6 +13,7 @@ import io.nonet.client.ClientException;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NotReadyException;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.topology.TopologyException;
 import java.time.Duration;
 import java.util.ArrayDeque;

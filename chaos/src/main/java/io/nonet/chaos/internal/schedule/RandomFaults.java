@@ -1,28 +1,30 @@
 package io.nonet.chaos.internal.schedule;
 
-import java.util.function.BiFunction;
-import io.nonet.topology.Agent;
-import io.nonet.chaos.Fault;
 import io.nonet.chaos.DiskFault;
-import io.nonet.chaos.ProcessFault;
-import io.nonet.chaos.NetworkFault;
+import io.nonet.chaos.Fault;
 import io.nonet.chaos.MachineFault;
-import java.util.stream.Stream;
-import java.util.List;
-import java.time.Duration;
-import io.nonet.topology.Topology;
-import io.nonet.topology.NodeSpec;
-import io.nonet.topology.Link;
-import io.nonet.cluster.Service;
-import io.nonet.chaos.link.Scope;
-import io.nonet.chaos.link.Partition;
+import io.nonet.chaos.NetworkFault;
+import io.nonet.chaos.ProcessFault;
 import io.nonet.chaos.link.Effect;
+import io.nonet.chaos.link.Partition;
+import io.nonet.chaos.link.Scope;
+import io.nonet.cluster.Service;
+import io.nonet.topology.Agent;
+import io.nonet.topology.Link;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Topology;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+
 /** Draws the faults of a random schedule. A change here changes the schedule that a seed stands for. */
 final class RandomFaults {
     private static final Scope TCP = new Scope(Scope.Protocols.TCP, Scope.Services.ALL);
 
     private static final Scope UDP = new Scope(Scope.Protocols.UDP, Scope.Services.ALL);
-private RandomFaults() {}
+
+    private RandomFaults() {}
 
     /** Draws a fault that drops or refuses traffic: of one node, between two halves with or without a bridge, or to or from one node only. */
     static Fault drawPartition(SeededRandom random, Topology topology) {
@@ -46,7 +48,8 @@ private RandomFaults() {}
         // Well above the jitter of an idle machine, and below the 1 s that agents wait for a gossip probe.
         int latency = random.between(50, 400);
         int jitter = random.between(0, latency / 2);
-        return NetworkFault.of(partition, TCP, new Effect.Latency(Duration.ofMillis(latency), Duration.ofMillis(jitter)));
+        return NetworkFault.of(
+                partition, TCP, new Effect.Latency(Duration.ofMillis(latency), Duration.ofMillis(jitter)));
     }
 
     /** Draws a loss of datagrams between two nodes, or between one node and all others. */
@@ -92,23 +95,20 @@ private RandomFaults() {}
         return constructor.apply(node.name(), random.oneOf(agents));
     }
 
+    /** Draws a server, because only servers write to their databases all the time. */
+    static Fault drawDiskFault(SeededRandom random, Topology topology, DiskFault.Failure failure) {
+        return random.oneOf(topology.agents().stream()
+                .flatMap(agent -> topology.nodes(agent.servers()).stream()
+                        .map(node -> new DiskFault(node.name(), Service.of(agent), failure)))
+                .toList());
+    }
 
-/** Draws a server, because only servers write to their databases all the time. */
-        static Fault drawDiskFault(SeededRandom random, Topology topology, DiskFault.Failure failure) {
-            return random.oneOf(topology.agents().stream()
-                    .flatMap(agent -> topology.nodes(agent.servers()).stream()
-                            .map(node -> new DiskFault(node.name(), Service.of(agent), failure)))
-                    .toList());
-        }
-
-static Fault drawProcessFault(SeededRandom random, Topology topology, ProcessFault.Action action) {
-            NodeSpec node = random.oneOf(topology.nodes());
-            List<Service> agents = Stream.of(Agent.values())
-                    .filter(node::runs)
-                    .map(Service::of)
-                    .toList();
-            // A draw among one would change the schedule of each seed.
-            Service service = agents.size() == 1 ? agents.get(0) : random.oneOf(agents);
-            return new ProcessFault(node.name(), service, action);
-        }
+    static Fault drawProcessFault(SeededRandom random, Topology topology, ProcessFault.Action action) {
+        NodeSpec node = random.oneOf(topology.nodes());
+        List<Service> agents =
+                Stream.of(Agent.values()).filter(node::runs).map(Service::of).toList();
+        // A draw among one would change the schedule of each seed.
+        Service service = agents.size() == 1 ? agents.get(0) : random.oneOf(agents);
+        return new ProcessFault(node.name(), service, action);
+    }
 }

@@ -1,7 +1,6 @@
 package io.nonet.chaos.internal.schedule;
 
 import io.nonet.chaos.ClockFault;
-
 import io.nonet.topology.TopologyException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -77,13 +76,16 @@ public record Weights(List<Weight> all) {
     }
 
     private static FaultKind kind(String label) {
-        
-        if (label.equals(ClockFault.KIND)) { throw ClockFault.unsupported(); }
-return FaultKind.all().stream()
+
+        if (label.equals(ClockFault.KIND)) {
+            throw ClockFault.unsupported();
+        }
+        return FaultKind.all().stream()
                 .filter(kind -> kind.label().equals(label))
                 .findFirst()
                 .orElseThrow(() -> {
-                    String known = FaultKind.all().stream().map(FaultKind::label).collect(Collectors.joining(", "));
+                    String known =
+                            FaultKind.all().stream().map(FaultKind::label).collect(Collectors.joining(", "));
                     return new TopologyException(RULE, "one of " + known, label);
                 });
     }

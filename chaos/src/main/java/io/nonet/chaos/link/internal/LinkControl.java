@@ -1,20 +1,18 @@
 package io.nonet.chaos.link.internal;
 
-import io.nonet.cluster.internal.Machines;
-import io.nonet.chaos.link.Effect;
-import io.nonet.chaos.link.Way;
-import io.nonet.chaos.link.Partition;
-import io.nonet.chaos.link.LinkFault;
 import static java.util.Objects.requireNonNull;
 
+import io.nonet.chaos.link.Effect;
 import io.nonet.chaos.link.Effect.Latency;
-import io.nonet.chaos.link.internal.ToxicProxy;
-import io.nonet.chaos.link.internal.Toxic;
+import io.nonet.chaos.link.LinkFault;
+import io.nonet.chaos.link.Partition;
+import io.nonet.chaos.link.Way;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.topology.Link;
@@ -47,13 +45,14 @@ public final class LinkControl {
     private static final Duration TOXIPROXY_START = Duration.ofSeconds(15);
 
     private final Cluster cluster;
-private final Machines machines;
+    private final Machines machines;
 
     /** Set once netem was found: a kernel does not lose it, so there is no need to check again. */
     private volatile boolean hasNetem;
 
     public LinkControl(Cluster cluster, Machines machines) {
-        this.cluster = requireNonNull(cluster, "cluster"); this.machines = machines;
+        this.cluster = requireNonNull(cluster, "cluster");
+        this.machines = machines;
     }
 
     /**
@@ -91,7 +90,8 @@ private final Machines machines;
      * and removes it again.
      */
     private static Optional<String> whyNoNetem(Machine machine) {
-        ExecResult added = machine.exec(LinkRules.COMMAND, List.of("tc", "qdisc", "replace", "dev", "lo", "root", "netem"));
+        ExecResult added =
+                machine.exec(LinkRules.COMMAND, List.of("tc", "qdisc", "replace", "dev", "lo", "root", "netem"));
         if (!added.succeeded()) {
             return Optional.of(added.stderr().strip().lines().findFirst().orElse("tc " + added.ending()));
         }
@@ -195,7 +195,9 @@ private final Machines machines;
                         return proxies.equals(requireNonNull(others.get(node.getKey()))
                                         .proxies())
                                 ? !node.getValue().hasRules()
-                                        || machine.exec(LinkRules.COMMAND, List.of("nft", "list chain inet nonet_faults cut"))
+                                        || machine.exec(
+                                                        LinkRules.COMMAND,
+                                                        List.of("nft", "list chain inet nonet_faults cut"))
                                                 .succeeded()
                                 : new Toxiproxy(machine).isConverged(proxies);
                     } catch (LinkException | MachineException e) {
@@ -212,7 +214,8 @@ private final Machines machines;
                 return false;
             }
             ExecResult kernel = machine.exec(
-                    LinkRules.COMMAND, List.of("sh", "-c", "tc qdisc show; nft list table inet nonet_faults >/dev/null"));
+                    LinkRules.COMMAND,
+                    List.of("sh", "-c", "tc qdisc show; nft list table inet nonet_faults >/dev/null"));
             long delays = kernel.stdout()
                     .lines()
                     .filter(line -> line.startsWith("qdisc netem "))
@@ -293,12 +296,17 @@ private final Machines machines;
     }
 
     private Runnable setRules(NodeSpec node, NodeLinks state) {
-        return ifUp(node, machine -> LinkRules.run(machine, List.of("nft", LinkRules.table(state)), "loads its packet filter rules"));
+        return ifUp(
+                node,
+                machine -> LinkRules.run(
+                        machine, List.of("nft", LinkRules.table(state)), "loads its packet filter rules"));
     }
 
     /** Netem delays the datagrams that the rules assign to its classes. It does not delay TCP, because Toxiproxy does. */
     private Runnable setDelays(NodeSpec node, NodeLinks state) {
-        return ifUp(node, machine -> LinkRules.run(machine, LinkRules.delayCommand(machine, state), "delays its datagrams"));
+        return ifUp(
+                node,
+                machine -> LinkRules.run(machine, LinkRules.delayCommand(machine, state), "delays its datagrams"));
     }
 
     /** A change that does nothing if the machine is down. Checks this only after a failure, because the check takes as long as a change. */

@@ -1,13 +1,13 @@
 package io.nonet.chaos.link.internal;
 
-import io.nonet.cluster.internal.Machines;
-import io.nonet.chaos.link.Effect;
-import io.nonet.chaos.link.LinkFault;
 import static java.util.Objects.requireNonNull;
 
+import io.nonet.chaos.link.Effect;
+import io.nonet.chaos.link.LinkFault;
 import io.nonet.chaos.link.internal.Probe.Result;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.HostSpeed;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Timeline;
@@ -61,7 +61,7 @@ public final class LinkProof {
     private static final Duration WORKING_LIMIT = Duration.ofSeconds(20);
 
     private final Cluster cluster;
-private final Machines machines;
+    private final Machines machines;
     private final LinkFault fault;
     private final Map<Probe, Predicate<Result>> evidence;
     /** The probes that can show the fault although others are active. */
@@ -80,8 +80,10 @@ private final Machines machines;
      * @param others the other active network faults
      * @param broken the services that other faults break, such as {@code consul-0/consul}; {@code consul-0/link} stands for a whole machine
      */
-    public LinkProof(Cluster cluster, Machines machines, LinkFault fault, Collection<LinkFault> others, Set<String> broken) {
-        this.cluster = requireNonNull(cluster, "cluster"); this.machines = machines;
+    public LinkProof(
+            Cluster cluster, Machines machines, LinkFault fault, Collection<LinkFault> others, Set<String> broken) {
+        this.cluster = requireNonNull(cluster, "cluster");
+        this.machines = machines;
         this.fault = requireNonNull(fault, "fault");
         this.evidence = evidence(cluster.topology(), fault);
         int all = evidence.size();
@@ -91,7 +93,8 @@ private final Machines machines;
                 .filter(probe -> others.stream().noneMatch(other -> ProbeOverlap.hides(other, fault.effect(), probe)))
                 .toList();
         this.conclusive = visible.stream()
-                .filter(probe -> others.stream().noneMatch(other -> ProbeOverlap.explains(other, fault.effect(), probe)))
+                .filter(probe ->
+                        others.stream().noneMatch(other -> ProbeOverlap.explains(other, fault.effect(), probe)))
                 .toList();
         this.undisturbed = evidence.keySet().stream()
                 .filter(probe -> others.stream().noneMatch(other -> ProbeOverlap.hits(other, probe)))
@@ -122,8 +125,7 @@ private final Machines machines;
                     .forEach(link -> evidence.putAll(Effects.tcpProbe(fault.effect(), link, fault.partition())));
         }
         if (fault.hitsUdp()) {
-            fault.gossipLinks(topology)
-                    .forEach(link -> evidence.putAll(Effects.udpProbe(fault.effect(), link)));
+            fault.gossipLinks(topology).forEach(link -> evidence.putAll(Effects.udpProbe(fault.effect(), link)));
         }
         return evidence;
     }
@@ -206,9 +208,8 @@ private final Machines machines;
      * @throws LinkException if a probe still fails at the end of the time limit; the message names it
      */
     public String awaitHeal() {
-        List<String> off = machines.allOff().stream()
-                .map(machine -> machine.node().name())
-                .toList();
+        List<String> off =
+                machines.allOff().stream().map(machine -> machine.node().name()).toList();
         List<Probe> possible = undisturbed.stream()
                 .filter(probe -> !off.contains(probe.link().from())
                         && !off.contains(probe.link().to().name()))

@@ -1,10 +1,11 @@
 package io.nonet.chaos.link.internal;
 
-import java.time.Duration;
-import java.util.List;
-import java.util.ArrayList;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.ExecResult;
+import io.nonet.cluster.internal.Machine;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
 /** The commands that put a node's link faults in place. */
 final class LinkRules {
     /** Commands take some milliseconds, but up to this on machines under full load. */
@@ -22,7 +23,6 @@ final class LinkRules {
                 reject with icmp type host-unreachable
               }
             """;
-
 
     private LinkRules() {}
 

@@ -1,6 +1,5 @@
 package io.nonet.chaos.link.internal;
 
-import io.nonet.cluster.internal.Machines;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
@@ -10,6 +9,7 @@ import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.internal.HostSpeed;
 import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.topology.Link;
 import io.nonet.topology.Port;
@@ -70,14 +70,16 @@ record Probe(Link link, Method method, int size) {
      * @param hostSpeed the speed by which to extend time limits
      * @throws LinkException if a node cannot run the probe
      */
-    static Map<Probe, Result> run(Cluster cluster, Machines machines, Collection<Probe> probes, Duration limit, HostSpeed hostSpeed) {
+    static Map<Probe, Result> run(
+            Cluster cluster, Machines machines, Collection<Probe> probes, Duration limit, HostSpeed hostSpeed) {
         Map<String, List<Probe>> byOrigin =
                 probes.stream().collect(groupingBy(probe -> probe.link().from(), LinkedHashMap::new, toList()));
         Map<Probe, Result> results = new ConcurrentHashMap<>();
         Duration answerLimit = hostSpeed.stretch(limit);
         Parallel.forEach(List.copyOf(byOrigin.entrySet()), origin -> {
             if (origin.getKey().equals(Link.HOST)) {
-                Parallel.forEach(origin.getValue(), probe -> results.put(probe, probe.fromHost(cluster, machines, answerLimit)));
+                Parallel.forEach(
+                        origin.getValue(), probe -> results.put(probe, probe.fromHost(cluster, machines, answerLimit)));
             } else {
                 Machine machine = machines.of(origin.getKey());
                 results.putAll(fromNode(machines, machine, origin.getValue(), answerLimit, hostSpeed.stretch(LOST)));

@@ -1,18 +1,22 @@
 package io.nonet.chaos.link.internal;
 
-import io.nonet.topology.Link;
-import io.nonet.chaos.link.LinkFault;
 import io.nonet.chaos.link.Effect;
+import io.nonet.chaos.link.LinkFault;
+import io.nonet.topology.Link;
+
 /** Tells what another active fault means for a probe, so that one fault's proof does not rest on another's effect. */
 final class ProbeOverlap {
-private ProbeOverlap() {}
+    private ProbeOverlap() {}
 
     /** Whether this fault may change the result of a probe. */
     static boolean hits(LinkFault fault, Probe probe) {
         // A connection needs both directions. The answers to datagrams are never affected by a fault.
         Link link = probe.link();
-        boolean hit = fault.partition().hitsRequests(link) || (probe.tcp() && fault.partition().hitsAnswers(link));
-        return hit && (probe.tcp() ? fault.hitsTcp() : fault.hitsUdp()) && fault.scope().includes(link.port());
+        boolean hit = fault.partition().hitsRequests(link)
+                || (probe.tcp() && fault.partition().hitsAnswers(link));
+        return hit
+                && (probe.tcp() ? fault.hitsTcp() : fault.hitsUdp())
+                && fault.scope().includes(link.port());
     }
 
     /**

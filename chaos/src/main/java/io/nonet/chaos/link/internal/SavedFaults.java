@@ -1,6 +1,5 @@
 package io.nonet.chaos.link.internal;
 
-import io.nonet.chaos.link.internal.ToxicProxy;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.internal.Machine;

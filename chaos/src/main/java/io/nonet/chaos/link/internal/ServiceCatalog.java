@@ -1,17 +1,17 @@
 package io.nonet.chaos.link.internal;
 
-import io.nonet.cluster.internal.running.AgentSystems;
-import io.nonet.cluster.internal.Machines;
-import io.nonet.cluster.internal.OwnServices;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.nonet.client.consul.Consistency;
 import io.nonet.client.consul.ConsulClient;
 import io.nonet.client.nomad.NomadClient;
-import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Gateways;
+import io.nonet.cluster.internal.Machines;
+import io.nonet.cluster.internal.OwnServices;
 import io.nonet.cluster.internal.TimeoutRetry;
+import io.nonet.cluster.internal.running.AgentSystem;
+import io.nonet.cluster.internal.running.AgentSystems;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Port;
 import java.net.URLEncoder;

@@ -1,17 +1,17 @@
 package io.nonet.chaos.link.internal;
 
-import io.nonet.cluster.internal.running.AgentSystems;
-import io.nonet.cluster.internal.Machines;
-import io.nonet.chaos.ServiceFault;
-import io.nonet.chaos.link.Effect;
-import io.nonet.chaos.link.Way;
-import io.nonet.chaos.link.Partition;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.nonet.chaos.ServiceFault;
+import io.nonet.chaos.link.Effect;
+import io.nonet.chaos.link.Partition;
+import io.nonet.chaos.link.Way;
 import io.nonet.client.internal.Json;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.running.AgentSystems;
 import io.nonet.topology.Role;
 import io.nonet.topology.TopologyException;
 import java.util.ArrayList;
@@ -90,7 +90,13 @@ public final class TaskOrder {
      *
      * @throws TopologyException if a service has no instance; the message lists those that have
      */
-    public static TaskOrder ofCalls(Cluster cluster, Machines machines, AgentSystems systems, List<Way> ways, Effect effect, boolean sparesChecks) {
+    public static TaskOrder ofCalls(
+            Cluster cluster,
+            Machines machines,
+            AgentSystems systems,
+            List<Way> ways,
+            Effect effect,
+            boolean sparesChecks) {
         TaskTraffic traffic = new TaskTraffic(cluster, machines);
         Map<String, ObjectNode> sides = new HashMap<>();
         ArrayNode calls = Json.object().arrayNode();
@@ -180,8 +186,7 @@ public final class TaskOrder {
             for (Way way : partition.waysBetweenNodes()) {
                 boolean sends = way.from().equals(machine.node().name());
                 if (sends || way.to().equals(machine.node().name())) {
-                    String peer =
-                            machines.of(sends ? way.to() : way.from()).address();
+                    String peer = machines.of(sends ? way.to() : way.from()).address();
                     order.withArray(sends ? "mute" : "deaf").add(peer);
                     if (machine.node().name().equals(probers.get(way))
                             && !unprobed.contains(way)

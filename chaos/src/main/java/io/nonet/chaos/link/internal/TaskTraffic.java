@@ -1,17 +1,17 @@
 package io.nonet.chaos.link.internal;
 
-import io.nonet.cluster.internal.Machines;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.internal.Json;
 import io.nonet.client.nomad.NomadAcl;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.HostSpeed;
 import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.internal.Parallel;
+import io.nonet.support.internal.Resources;
 import io.nonet.topology.Role;
 import io.nonet.topology.Subnet;
 import io.nonet.topology.config.internal.MachineFile;
-import io.nonet.support.internal.Resources;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

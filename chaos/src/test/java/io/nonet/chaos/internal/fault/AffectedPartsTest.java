@@ -1,11 +1,11 @@
 package io.nonet.chaos.internal.fault;
 
-import io.nonet.chaos.internal.schedule.FaultKind;
-import io.nonet.chaos.NetworkFault;
-import io.nonet.chaos.internal.schedule.SeededRandom;
-import io.nonet.chaos.Fault;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.chaos.Fault;
+import io.nonet.chaos.NetworkFault;
+import io.nonet.chaos.internal.schedule.FaultKind;
+import io.nonet.chaos.internal.schedule.SeededRandom;
 import io.nonet.chaos.link.Effect;
 import io.nonet.chaos.link.Partition;
 import io.nonet.chaos.link.Scope;

@@ -1,17 +1,17 @@
 package io.nonet.chaos.internal.fault;
 
-import io.nonet.chaos.ProcessFault;
-import io.nonet.chaos.OpenFilesFault;
-import io.nonet.chaos.DiskFault;
-import io.nonet.chaos.NetworkFault;
-import io.nonet.chaos.MachineFault;
-import io.nonet.chaos.ServiceFault;
-import io.nonet.chaos.Fault;
-import io.nonet.chaos.ActiveFault;
-import io.nonet.chaos.CpuStarvationFault;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.chaos.ActiveFault;
+import io.nonet.chaos.CpuStarvationFault;
+import io.nonet.chaos.DiskFault;
+import io.nonet.chaos.Fault;
+import io.nonet.chaos.MachineFault;
+import io.nonet.chaos.NetworkFault;
+import io.nonet.chaos.OpenFilesFault;
+import io.nonet.chaos.ProcessFault;
 import io.nonet.chaos.ProcessFault.Action;
+import io.nonet.chaos.ServiceFault;
 import io.nonet.chaos.link.Partition;
 import io.nonet.cluster.Service;
 import io.nonet.topology.Agent;

@@ -1,16 +1,16 @@
 package io.nonet.chaos.internal.fault;
 
-import io.nonet.chaos.ClockFault;
-import io.nonet.chaos.ProcessFault;
-import io.nonet.chaos.DiskFault;
-import io.nonet.chaos.NetworkFault;
-import io.nonet.chaos.MachineFault;
-import io.nonet.chaos.Fault;
-import io.nonet.chaos.ActiveFault;
-import io.nonet.architecture.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nonet.architecture.Checkout;
+import io.nonet.chaos.ActiveFault;
+import io.nonet.chaos.ClockFault;
+import io.nonet.chaos.DiskFault;
+import io.nonet.chaos.Fault;
+import io.nonet.chaos.MachineFault;
+import io.nonet.chaos.NetworkFault;
+import io.nonet.chaos.ProcessFault;
 import io.nonet.chaos.link.Effect;
 import io.nonet.chaos.link.Partition;
 import io.nonet.chaos.link.Scope;

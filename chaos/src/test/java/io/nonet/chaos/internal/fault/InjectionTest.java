@@ -1,12 +1,12 @@
 package io.nonet.chaos.internal.fault;
 
-import io.nonet.chaos.ActiveFault;
-import io.nonet.chaos.Injection;
-import io.nonet.chaos.ServiceFault;
-import io.nonet.chaos.MachineFault;
-import io.nonet.chaos.Fault;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.chaos.ActiveFault;
+import io.nonet.chaos.Fault;
+import io.nonet.chaos.Injection;
+import io.nonet.chaos.MachineFault;
+import io.nonet.chaos.ServiceFault;
 import io.nonet.cluster.Cluster;
 import io.nonet.observe.FaultStage;
 import io.nonet.observe.Observation;

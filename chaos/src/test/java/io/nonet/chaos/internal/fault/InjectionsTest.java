@@ -1,15 +1,15 @@
 package io.nonet.chaos.internal.fault;
 
-import io.nonet.chaos.ActiveFault;
-import io.nonet.chaos.UnsupportedFaultException;
-import io.nonet.chaos.MachineFault;
-import io.nonet.chaos.FaultException;
-import io.nonet.chaos.ProcessFault;
-import io.nonet.chaos.Fault;
-import io.nonet.chaos.Injections;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nonet.chaos.ActiveFault;
+import io.nonet.chaos.Fault;
+import io.nonet.chaos.FaultException;
+import io.nonet.chaos.Injections;
+import io.nonet.chaos.MachineFault;
+import io.nonet.chaos.ProcessFault;
+import io.nonet.chaos.UnsupportedFaultException;
 import io.nonet.cluster.Service;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,7 +33,9 @@ class InjectionsTest {
 
     @BeforeEach
     void launch(@TempDir Path folder) {
-        injector = new FaultInjector(TestingCluster.in(folder).cluster(), _ -> fault -> new MeetingMechanism(fault.targets().get(0)));
+        injector = new FaultInjector(
+                TestingCluster.in(folder).cluster(),
+                _ -> fault -> new MeetingMechanism(fault.targets().get(0)));
     }
 
     @Test

@@ -1,11 +1,11 @@
 package io.nonet.chaos.internal.fault;
 
-import io.nonet.chaos.OpenFilesFault;
-import io.nonet.chaos.DiskFault;
-import io.nonet.chaos.Fault;
-import io.nonet.chaos.CpuStarvationFault;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nonet.chaos.CpuStarvationFault;
+import io.nonet.chaos.DiskFault;
+import io.nonet.chaos.Fault;
+import io.nonet.chaos.OpenFilesFault;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
 import io.nonet.topology.Agent;

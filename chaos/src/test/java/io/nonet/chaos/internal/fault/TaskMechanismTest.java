@@ -26,7 +26,15 @@ class TaskMechanismTest {
         TestingCluster testing = TestingCluster.in(folder);
         client = testing.machine("nomad-client-0");
         mechanism = new TaskMechanism(
-                testing.cluster(), testing.cluster().machines(), () -> TaskOrder.ofCalls(testing.cluster(), testing.cluster().machines(), testing.cluster().systems(), List.of(), new Effect.Refuse(), false));
+                testing.cluster(),
+                testing.cluster().machines(),
+                () -> TaskOrder.ofCalls(
+                        testing.cluster(),
+                        testing.cluster().machines(),
+                        testing.cluster().systems(),
+                        List.of(),
+                        new Effect.Refuse(),
+                        false));
     }
 
     @Test

@@ -1,8 +1,8 @@
 package io.nonet.chaos.internal.fault;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.MachineException;
+import io.nonet.cluster.internal.running.RunningCluster;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,14 +1,14 @@
 package io.nonet.chaos.internal.fault;
 
-import io.nonet.chaos.ActiveFault;
-import io.nonet.chaos.CpuStarvationFault;
-import io.nonet.chaos.FaultException;
-import io.nonet.chaos.ProcessFault;
-import io.nonet.chaos.Fault;
-import io.nonet.chaos.DiskFault;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nonet.chaos.ActiveFault;
+import io.nonet.chaos.CpuStarvationFault;
+import io.nonet.chaos.DiskFault;
 import io.nonet.chaos.DiskFault.Failure;
+import io.nonet.chaos.Fault;
+import io.nonet.chaos.FaultException;
+import io.nonet.chaos.ProcessFault;
 import io.nonet.chaos.ProcessFault.Action;
 import io.nonet.cluster.Service;
 import io.nonet.topology.Agent;

@@ -1,10 +1,10 @@
 package io.nonet.chaos.internal.fault;
 
-import io.nonet.chaos.UnsupportedFaultException;
-import io.nonet.chaos.VacuousFaultException;
-import io.nonet.chaos.FaultException;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.chaos.FaultException;
+import io.nonet.chaos.UnsupportedFaultException;
+import io.nonet.chaos.VacuousFaultException;
 import io.nonet.observe.Verdict;
 import org.junit.jupiter.api.Test;
 

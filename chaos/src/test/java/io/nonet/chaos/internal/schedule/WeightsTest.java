@@ -3,7 +3,6 @@ package io.nonet.chaos.internal.schedule;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-
 import io.nonet.chaos.UnsupportedFaultException;
 import io.nonet.topology.TopologyException;
 import java.util.EnumSet;

@@ -1,9 +1,9 @@
 package io.nonet.chaos.link.internal;
 
-import io.nonet.chaos.link.Effect;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nonet.chaos.link.Effect;
 import io.nonet.topology.TopologyException;
 import java.time.Duration;
 import java.util.stream.Stream;

@@ -1,13 +1,13 @@
 package io.nonet.chaos.link.internal;
 
-import io.nonet.chaos.link.Scope;
-import io.nonet.chaos.link.Partition;
-import io.nonet.chaos.link.LinkFault;
-import io.nonet.chaos.link.Effect;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nonet.chaos.link.Effect;
+import io.nonet.chaos.link.LinkFault;
+import io.nonet.chaos.link.Partition;
+import io.nonet.chaos.link.Scope;
 import io.nonet.chaos.link.internal.Probe.Method;
 import io.nonet.chaos.link.internal.Probe.Result;
 import io.nonet.topology.Link;

@@ -1,16 +1,14 @@
 package io.nonet.chaos.link.internal;
 
-import io.nonet.chaos.link.Effect;
-import io.nonet.chaos.link.Way;
-import io.nonet.chaos.link.Partition;
-import io.nonet.chaos.link.Scope;
-import io.nonet.chaos.link.LinkFault;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.internal.fault.TestingCluster;
-import io.nonet.chaos.link.internal.ToxicProxy;
-import io.nonet.chaos.link.internal.Toxic;
+import io.nonet.chaos.link.Effect;
+import io.nonet.chaos.link.LinkFault;
+import io.nonet.chaos.link.Partition;
+import io.nonet.chaos.link.Scope;
+import io.nonet.chaos.link.Way;
 import io.nonet.topology.Topology;
 import java.nio.file.Path;
 import java.time.Duration;

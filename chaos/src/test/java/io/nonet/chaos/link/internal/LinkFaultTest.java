@@ -1,11 +1,11 @@
 package io.nonet.chaos.link.internal;
 
-import io.nonet.chaos.link.Effect;
-import io.nonet.chaos.link.Partition;
-import io.nonet.chaos.link.Scope;
-import io.nonet.chaos.link.LinkFault;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.chaos.link.Effect;
+import io.nonet.chaos.link.LinkFault;
+import io.nonet.chaos.link.Partition;
+import io.nonet.chaos.link.Scope;
 import io.nonet.chaos.link.internal.Probe.Method;
 import io.nonet.topology.Link;
 import io.nonet.topology.Port;
@@ -84,7 +84,10 @@ class LinkFaultTest {
 
     @Test
     void aLossHidesAnotherLoss() {
-        assertThat(ProbeOverlap.hides(fault(Scope.Protocols.UDP, Scope.Services.ALL, new Effect.Loss(30)), new Effect.Loss(20), GOSSIP))
+        assertThat(ProbeOverlap.hides(
+                        fault(Scope.Protocols.UDP, Scope.Services.ALL, new Effect.Loss(30)),
+                        new Effect.Loss(20),
+                        GOSSIP))
                 .isTrue();
         assertThat(ProbeOverlap.hides(fault(Scope.Protocols.TCP, Scope.Services.ALL, SLOW), SLOW, RPC))
                 .isFalse();

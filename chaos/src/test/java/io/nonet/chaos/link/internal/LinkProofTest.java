@@ -1,16 +1,16 @@
 package io.nonet.chaos.link.internal;
 
-import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.chaos.link.Effect;
-import io.nonet.chaos.link.Partition;
-import io.nonet.chaos.link.Scope;
-import io.nonet.chaos.link.LinkFault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.chaos.internal.fault.TestingCluster;
 import io.nonet.chaos.internal.fault.TestingMachine;
+import io.nonet.chaos.link.Effect;
+import io.nonet.chaos.link.LinkFault;
+import io.nonet.chaos.link.Partition;
+import io.nonet.chaos.link.Scope;
 import io.nonet.cluster.internal.HostSpeed;
+import io.nonet.cluster.internal.running.RunningCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;

@@ -1,6 +1,5 @@
 package io.nonet.chaos.link.internal;
 
-import io.nonet.chaos.link.Partition;
 import static io.nonet.chaos.link.internal.TestingClient.BRIDGED;
 import static io.nonet.chaos.link.internal.TestingClient.ELSEWHERE;
 import static io.nonet.chaos.link.internal.TestingClient.ON_HOST;
@@ -10,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.chaos.internal.fault.TestingMachine;
+import io.nonet.chaos.link.Partition;
 import io.nonet.client.internal.Json;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -142,10 +142,14 @@ class TaskRulesTest {
 
     @Test
     void aPartitionDropsOnlyItsDirectionAndLeavesTheAgentsToTheirLinks() throws Exception {
-        TestingMachine machine = (TestingMachine) client.cluster.machines().all().get(6);
+        TestingMachine machine =
+                (TestingMachine) client.cluster.machines().all().get(6);
         String peer = client.cluster.machines().all().get(7).node().name();
         TaskOrder.ofNodes(
-                        client.cluster, client.cluster.machines(), Partition.oneWay(List.of(machine.node().name()), List.of(peer)), Set.of())
+                        client.cluster,
+                        client.cluster.machines(),
+                        Partition.oneWay(List.of(machine.node().name()), List.of(peer)),
+                        Set.of())
                 .apply("f1");
 
         client.run("apply", "f1", machine.commands().get(0).split(" apply f1 ")[1]);

@@ -1,14 +1,14 @@
 package io.nonet.chaos.link.internal;
 
-import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.chaos.ServiceFault;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.nonet.chaos.ServiceFault;
 import io.nonet.chaos.internal.fault.TestingCluster;
 import io.nonet.client.internal.Json;
+import io.nonet.cluster.internal.running.RunningCluster;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.sun.net.httpserver.HttpServer;
-import io.nonet.chaos.link.internal.ToxicProxy;
-import io.nonet.chaos.link.internal.Toxic;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.testing.PartialMachine;
 import io.nonet.topology.NodeSpec;
@@ -50,8 +48,8 @@ class ToxiproxyTest {
     /** Whether a Toxiproxy with these proxies is as desired, if its first calls get no answer. */
     private static boolean isConverged(int missed, ToxicProxy desired, ToxicProxy... found) throws IOException {
         AtomicInteger calls = new AtomicInteger();
-        byte[] proxies =
-                new JsonMapper().writeValueAsBytes(Arrays.stream(found).collect(toMap(ToxicProxy::name, proxy -> proxy)));
+        byte[] proxies = new JsonMapper()
+                .writeValueAsBytes(Arrays.stream(found).collect(toMap(ToxicProxy::name, proxy -> proxy)));
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/proxies", exchange -> {
             if (calls.incrementAndGet() <= missed) {

@@ -1,27 +1,27 @@
 package io.nonet.pipeline.internal;
 
-import io.nonet.junit.internal.FailureWords;
-import io.nonet.jobs.internal.parse.JobParser;
-import io.nonet.jobs.internal.prepare.JobAdapter;
-import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.jobs.internal.KeptData;
-import io.nonet.trial.internal.fit.FittedCluster;
+import io.nonet.jobs.internal.parse.JobParser;
+import io.nonet.jobs.internal.prepare.AdaptedJob;
+import io.nonet.jobs.internal.prepare.JobAdapter;
+import io.nonet.junit.internal.FailureWords;
 import io.nonet.observe.RunFolder;
 import io.nonet.pipeline.internal.cluster.JobCluster;
 import io.nonet.pipeline.internal.cluster.Parser;
 import io.nonet.pipeline.internal.read.JobList;
 import io.nonet.pipeline.internal.read.Refusal;
 import io.nonet.pipeline.internal.repository.JobEntry;
-import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.trial.internal.run.SharedVariables;
 import io.nonet.topology.Topology;
+import io.nonet.trial.internal.fit.FittedCluster;
 import io.nonet.trial.internal.git.OldFiles;
 import io.nonet.trial.internal.run.LastingStart;
 import io.nonet.trial.internal.run.LastingStart.Outcome;
 import io.nonet.trial.internal.run.ParsedJobs;
+import io.nonet.trial.internal.run.SharedVariables;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -148,8 +148,14 @@ public final class LastingJobs {
         // Each file takes a process of Nomad's on one node.
         List<AdaptedJob> jobs = new ArrayList<>(startable().stream()
                 .gather(Gatherers.windowFixed(Parser.AT_ONCE))
-                .flatMap(some ->
-                        Parallel.map(some, file -> JobAdapter.of(file, topology, one -> JobParser.of(one).parse(cluster, cluster.directory(), cluster.machines(), cluster.systems()))).stream())
+                .flatMap(some -> Parallel.map(
+                        some,
+                        file -> JobAdapter.of(
+                                file,
+                                topology,
+                                one -> JobParser.of(one)
+                                        .parse(cluster, cluster.directory(), cluster.machines(), cluster.systems())))
+                        .stream())
                 .toList());
         requireDistinct(jobs);
         leaveOut(jobs, job -> fitting.running(topology, new ParsedJobs(List.of(job), List.of())));

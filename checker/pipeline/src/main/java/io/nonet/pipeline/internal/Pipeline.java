@@ -1,22 +1,20 @@
 package io.nonet.pipeline.internal;
 
-import io.nonet.trial.internal.disturb.DisturbanceActions;
-import io.nonet.pipeline.internal.cluster.JobCluster;
-import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.junit.internal.FailureWords;
-import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.cluster.internal.Parallel;
-import io.nonet.trial.internal.fit.FittedCluster;
-import io.nonet.jobs.internal.mistakes.FileMistakes;
-import io.nonet.cli.internal.settings.WrongSettingException;
-import io.nonet.pipeline.internal.cluster.ClusterChoice;
-import io.nonet.pipeline.internal.cluster.Parser;
 import io.nonet.cli.internal.host.CommandReport;
-import io.nonet.pipeline.internal.findings.JobResults;
 import io.nonet.cli.internal.host.ErrorKind;
-import io.nonet.pipeline.internal.host.Frontend;
 import io.nonet.cli.internal.host.Host;
 import io.nonet.cli.internal.host.InputFile.WrongFileException;
+import io.nonet.cli.internal.settings.WrongSettingException;
+import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.jobs.internal.mistakes.FileMistakes;
+import io.nonet.junit.internal.FailureWords;
+import io.nonet.pipeline.internal.cluster.ClusterChoice;
+import io.nonet.pipeline.internal.cluster.JobCluster;
+import io.nonet.pipeline.internal.cluster.Parser;
+import io.nonet.pipeline.internal.findings.JobResults;
+import io.nonet.pipeline.internal.host.Frontend;
 import io.nonet.pipeline.internal.launch.FittedJob;
 import io.nonet.pipeline.internal.launch.JobQueue;
 import io.nonet.pipeline.internal.launch.TrialRunner;
@@ -32,7 +30,9 @@ import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;
 import io.nonet.trial.internal.change.PlannedChange;
+import io.nonet.trial.internal.disturb.DisturbanceActions;
 import io.nonet.trial.internal.finding.FindingType;
+import io.nonet.trial.internal.fit.FittedCluster;
 import io.nonet.trial.internal.fix.Fix;
 import io.nonet.trial.internal.git.OldFiles;
 import io.nonet.trial.internal.run.ParsedJobs;
@@ -355,7 +355,7 @@ public final class Pipeline implements AutoCloseable {
     private ParsedJobs parse(ReadJob job) {
         if (job.cluster().running().isPresent()) {
             RunningCluster running = frontend.open(job.cluster().running().get());
-return ParsedJobs.on(running, running.directory(), running.machines(), running.systems(), job.request());
+            return ParsedJobs.on(running, running.directory(), running.machines(), running.systems(), job.request());
         }
         host.buildMachineImages(job.cluster().base());
         host.validate(job.cluster().base());

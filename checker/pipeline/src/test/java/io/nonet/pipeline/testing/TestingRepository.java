@@ -2,10 +2,10 @@ package io.nonet.pipeline.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cli.internal.host.Host;
 import io.nonet.cli.internal.settings.Settings;
 import io.nonet.cli.internal.settings.TopologyChoice;
-import io.nonet.cli.internal.host.Host;
+import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.pipeline.internal.read.JobFilter;
 import io.nonet.pipeline.internal.read.ReadJob;
 import io.nonet.pipeline.internal.read.Repository;

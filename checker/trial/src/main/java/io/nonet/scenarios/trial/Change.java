@@ -1,9 +1,9 @@
 package io.nonet.scenarios.trial;
 
-import io.nonet.topology.profiles.internal.FolderReader;
-import io.nonet.topology.profiles.internal.AgentProfiles;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
+import io.nonet.topology.profiles.internal.AgentProfiles;
+import io.nonet.topology.profiles.internal.FolderReader;
 import io.nonet.trial.internal.rollout.AgentChange;
 import java.nio.file.Path;
 import java.util.EnumMap;

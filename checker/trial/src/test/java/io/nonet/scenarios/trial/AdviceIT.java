@@ -1,10 +1,10 @@
 package io.nonet.scenarios.trial;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import static io.nonet.scenarios.trial.AdviceProof.prove;
 import static io.nonet.scenarios.trial.MistakenJob.FORMS;
 import static io.nonet.scenarios.trial.MistakenJob.OF_SERVICE_JOBS;
 
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.junit.NonetExtension;
 import io.nonet.scenarios.SmallTopology;
 import io.nonet.scenarios.trial.MistakenJob.Mistake;

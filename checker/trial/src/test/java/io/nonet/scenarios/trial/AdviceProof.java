@@ -1,11 +1,11 @@
 package io.nonet.scenarios.trial;
 
-import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.jobs.internal.parse.JobParser;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.observe.Observation.JobTried;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.jobs.internal.parse.JobParser;
 import io.nonet.observe.Advice;
+import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.trial.internal.edit.AdviceEditor;
@@ -48,7 +48,9 @@ final class AdviceProof {
                 .map(Advice::stanza)
                 .containsAll(job.mistake().stanzas());
 
-        AdviceEditor editor = new AdviceEditor(JobParser.of(job.file()).parse(cluster, cluster.directory(), cluster.machines(), cluster.systems()), text -> text);
+        AdviceEditor editor = new AdviceEditor(
+                JobParser.of(job.file()).parse(cluster, cluster.directory(), cluster.machines(), cluster.systems()),
+                text -> text);
         String text = job.file().hcl();
         for (Advice advice : tried.advice()) {
             text = job.mistake().stanzas().contains(advice.stanza()) ? editor.merge(text, advice.lines()) : text;

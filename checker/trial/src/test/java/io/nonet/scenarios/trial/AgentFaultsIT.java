@@ -1,8 +1,8 @@
 package io.nonet.scenarios.trial;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.junit.NonetTest;
 import io.nonet.observe.FaultStage;
 import io.nonet.observe.Observation;

@@ -1,10 +1,10 @@
 package io.nonet.scenarios.trial;
 
-import io.nonet.observe.Finding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cluster.Cluster;
 import io.nonet.junit.NonetExtension;
+import io.nonet.observe.Finding;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.scenarios.SmallTopology;
 import io.nonet.scenarios.workload.JobFile;

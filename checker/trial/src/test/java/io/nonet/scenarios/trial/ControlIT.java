@@ -1,19 +1,17 @@
 package io.nonet.scenarios.trial;
 
-import static io.nonet.scenarios.trial.TestingShop.job;
-import io.nonet.trial.internal.run.TestingBaseline;
-import io.nonet.trial.internal.run.BaselineRun;
-import io.nonet.trial.internal.disturb.DisturbanceActions;
-import io.nonet.jobs.internal.parse.JobParser;
-import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.jobs.internal.prepare.JobPreparation;
 import static io.nonet.scenarios.trial.Disturbance.ROLLING_UPDATE;
+import static io.nonet.scenarios.trial.TestingShop.job;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.docker.internal.DockerProvisioner;
+import io.nonet.jobs.internal.parse.JobParser;
+import io.nonet.jobs.internal.parse.ShippedJobFiles;
+import io.nonet.jobs.internal.prepare.JobPreparation;
 import io.nonet.junit.NonetExtension;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.Step;
@@ -21,10 +19,12 @@ import io.nonet.observe.Verdict;
 import io.nonet.scenarios.SmallTopology;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.jobs.internal.parse.ShippedJobFiles;
-import io.nonet.topology.versions.internal.Release;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;
+import io.nonet.topology.versions.internal.Release;
+import io.nonet.trial.internal.disturb.DisturbanceActions;
+import io.nonet.trial.internal.run.BaselineRun;
+import io.nonet.trial.internal.run.TestingBaseline;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -71,7 +71,10 @@ class ControlIT {
 
     @Test
     void theDisturbancesThatAFileCallsForHaveTheirControl(RunningCluster cluster) {
-        RunningJob job = RunningJob.run(cluster, JobParser.of(job("api", 1).file()).parse(cluster, cluster.directory(), cluster.machines(), cluster.systems()));
+        RunningJob job = RunningJob.run(
+                cluster,
+                JobParser.of(job("api", 1).file())
+                        .parse(cluster, cluster.directory(), cluster.machines(), cluster.systems()));
         List<Disturbance> calledFor = List.of(
                 Disturbance.HUNG_TASK, Disturbance.CRASHING_TASK, Disturbance.CHANGED_KEY, Disturbance.LOST_ARTIFACTS);
         String versions = Release.untested(cluster.topology()).orElseThrow();
@@ -90,7 +93,9 @@ class ControlIT {
 
     @Test
     void aJobIsNotBlamedOnClientsThatCannotStartASoundOneEither(RunningCluster cluster) {
-        cluster.topology().nomadClients().forEach(client -> move(cluster.machines().of(client), NGINX, NGINX + ".away"));
+        cluster.topology()
+                .nomadClients()
+                .forEach(client -> move(cluster.machines().of(client), NGINX, NGINX + ".away"));
         try {
             TrialResult result = Trial.of(ShippedJobFiles.read("web"))
                     .against(ROLLING_UPDATE)
@@ -117,7 +122,8 @@ class ControlIT {
 
     @Test
     void theWarningsOfThePlanAreShown(RunningCluster cluster) {
-        new JobPreparation(cluster).prepare(job("api", 2).inGroup("update {\nmax_parallel = 9\n}").file());
+        new JobPreparation(cluster)
+                .prepare(job("api", 2).inGroup("update {\nmax_parallel = 9\n}").file());
 
         assertThat(cluster.timeline().snapshot().values(Step.class))
                 .filteredOn(Step::isWarning)

@@ -1,10 +1,10 @@
 package io.nonet.scenarios.trial;
 
-import io.nonet.observe.Finding;
-import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.junit.NonetExtension;
+import io.nonet.observe.Finding;
 import io.nonet.observe.Verdict;
 import io.nonet.scenarios.SmallTopology;
 import java.time.Duration;
@@ -50,8 +50,7 @@ class DependenciesIT {
         assertThat(result.findings("dependency"))
                 .hasSize(4)
                 .map(finding -> finding.call().orElseThrow())
-                .containsOnly(
-                        new Finding.Call("careful-web", "careful-db"), new Finding.Call("naive-web", "naive-db"));
+                .containsOnly(new Finding.Call("careful-web", "careful-db"), new Finding.Call("naive-web", "naive-db"));
     }
 
     @Test

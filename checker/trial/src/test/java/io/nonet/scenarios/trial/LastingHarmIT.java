@@ -1,6 +1,5 @@
 package io.nonet.scenarios.trial;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import static io.nonet.scenarios.trial.Disturbance.LOST_CLIENT;
 import static io.nonet.scenarios.trial.Disturbance.ROLLING_UPDATE;
 import static io.nonet.scenarios.trial.RealServers.failures;
@@ -9,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.junit.NonetExtension;
 import io.nonet.observe.Verdict;
 import io.nonet.scenarios.SmallTopology;
@@ -70,7 +70,8 @@ class LastingHarmIT {
     }
 
     private static void detach(RunningCluster cluster, Allocation allocation) {
-        cluster.machines().of(allocation.nodeName())
+        cluster.machines()
+                .of(allocation.nodeName())
                 .run(
                         Polling.SOON,
                         "cannot start a process",

@@ -1,15 +1,15 @@
 package io.nonet.scenarios.trial;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.jobs.internal.parse.ShippedJobFiles;
 import io.nonet.junit.NonetTest;
 import io.nonet.observe.Verdict;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobNeeds;
 import io.nonet.scenarios.workload.MeshNeeds;
-import io.nonet.jobs.internal.parse.ShippedJobFiles;
 import io.nonet.topology.Driver;
 import io.nonet.trial.internal.run.KnownGoodJob;
 import java.io.IOException;

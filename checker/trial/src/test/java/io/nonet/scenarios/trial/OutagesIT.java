@@ -1,11 +1,11 @@
 package io.nonet.scenarios.trial;
 
-import io.nonet.observe.Finding;
-import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.consul.KeyValue;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.junit.NonetTest;
+import io.nonet.observe.Finding;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
 import io.nonet.scenarios.workload.JobFile;

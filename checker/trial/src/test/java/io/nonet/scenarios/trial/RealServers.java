@@ -1,14 +1,14 @@
 package io.nonet.scenarios.trial;
 
-import io.nonet.architecture.Checkout;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.architecture.Checkout;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.Cluster;
-import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Advice;
 import io.nonet.observe.Finding;
+import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Single;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.Polling;
@@ -31,7 +31,10 @@ final class RealServers {
 
     /** Builds these images, unless they are up to date. */
     static void build(String... names) throws IOException, InterruptedException {
-        Process script = new ProcessBuilder(Stream.concat(Stream.of(Checkout.path("scenarios/test-servers").toString()), Stream.of(names))
+        Process script = new ProcessBuilder(Stream.concat(
+                                Stream.of(
+                                        Checkout.path("scenarios/test-servers").toString()),
+                                Stream.of(names))
                         .toList())
                 .redirectErrorStream(true)
                 .start();

@@ -1,11 +1,11 @@
 package io.nonet.scenarios.trial;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import static io.nonet.scenarios.trial.AdviceProof.prove;
 import static io.nonet.scenarios.trial.MistakenJob.FORMS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.junit.NonetExtension;
 import io.nonet.scenarios.SmallTopology;
 import io.nonet.scenarios.trial.MistakenJob.Mistake;

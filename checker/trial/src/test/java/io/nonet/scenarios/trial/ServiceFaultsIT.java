@@ -1,20 +1,20 @@
 package io.nonet.scenarios.trial;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.chaos.Chaos;
-import io.nonet.chaos.internal.fault.Drift;
 import io.nonet.chaos.Fault;
-import io.nonet.chaos.internal.fault.FaultInjector;
 import io.nonet.chaos.FullClientDisk;
 import io.nonet.chaos.Injection;
 import io.nonet.chaos.ServiceFault;
 import io.nonet.chaos.VacuousFaultException;
+import io.nonet.chaos.internal.fault.Drift;
+import io.nonet.chaos.internal.fault.FaultInjector;
 import io.nonet.chaos.link.Effect;
 import io.nonet.chaos.link.internal.ServiceCatalog;
 import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.junit.NonetTest;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.Polling;
@@ -107,7 +107,10 @@ record ServiceFaultsIT(RunningCluster cluster) {
     @Test
     void aCutHitsAConnectionThatWasOpenBefore() {
         start();
-        String db = new ServiceCatalog(cluster, cluster.machines(), cluster.systems()).instances("shop-db").get(0).replace(':', '/');
+        String db = new ServiceCatalog(cluster, cluster.machines(), cluster.systems())
+                .instances("shop-db")
+                .get(0)
+                .replace(':', '/');
         RunningJob job = script(
                 "exec 3<>/dev/tcp/" + db
                         + "; while sleep 0.2; do echo -e 'GET / HTTP/1.1\\\\nHost: a\\\\n' >&3; timeout 1 grep -q 200 <&3 && echo good || echo bad; done");
@@ -186,7 +189,8 @@ record ServiceFaultsIT(RunningCluster cluster) {
     private List<String> onClients(String script) {
         return Parallel.map(
                 cluster.topology().nomadClients(),
-                client -> cluster.machines().of(client)
+                client -> cluster.machines()
+                        .of(client)
                         .exec(Polling.SOON, List.of("sh", "-c", script))
                         .stdout());
     }

@@ -1,9 +1,9 @@
 package io.nonet.scenarios.trial;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import static io.nonet.scenarios.trial.AdviceProof.prove;
 import static io.nonet.scenarios.trial.MistakenJob.OF_SERVICE_JOBS;
 
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.junit.NonetTest;
 import io.nonet.scenarios.trial.MistakenJob.Mistake;
 import io.nonet.scenarios.workload.JobFile;

@@ -1,8 +1,8 @@
 package io.nonet.scenarios.trial;
 
 import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.scenarios.workload.JobFile;
 import io.nonet.jobs.internal.parse.ShippedJobFiles;
+import io.nonet.scenarios.workload.JobFile;
 import io.nonet.topology.Driver;
 import io.nonet.trial.internal.run.KnownGoodJob;
 import java.util.List;

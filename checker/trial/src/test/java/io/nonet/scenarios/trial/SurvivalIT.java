@@ -1,11 +1,11 @@
 package io.nonet.scenarios.trial;
 
-import io.nonet.observe.Finding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.nomad.Deployment;
 import io.nonet.cluster.Cluster;
 import io.nonet.junit.NonetExtension;
+import io.nonet.observe.Finding;
 import io.nonet.observe.Observation.Step;
 import io.nonet.scenarios.SmallTopology;
 import io.nonet.scenarios.workload.JobFile;

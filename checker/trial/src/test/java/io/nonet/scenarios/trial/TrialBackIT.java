@@ -1,6 +1,5 @@
 package io.nonet.scenarios.trial;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import static io.nonet.scenarios.trial.Disturbance.DRAINED_CLIENT;
 import static io.nonet.scenarios.trial.Disturbance.KILLED_TASK;
 import static io.nonet.scenarios.trial.Disturbance.LOST_CLIENT;
@@ -9,10 +8,11 @@ import static io.nonet.scenarios.trial.TestingShop.job;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.junit.NonetExtension;
-import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Advice;
 import io.nonet.observe.Finding;
+import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
 import io.nonet.scenarios.SmallTopology;
 import io.nonet.scenarios.trial.JobCheck.Phase;
@@ -133,7 +133,8 @@ class TrialBackIT {
                 .against(ROLLING_UPDATE)
                 .check(moment -> {
                     if (moment.phase() == Phase.DURING) {
-                        cluster.machines().all()
+                        cluster.machines()
+                                .all()
                                 .getFirst()
                                 .network()
                                 .get()

@@ -8,9 +8,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cluster.Cluster;
 import io.nonet.junit.NonetExtension;
-import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Advice;
 import io.nonet.observe.Finding;
+import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Single;
 import io.nonet.observe.Verdict;
 import io.nonet.scenarios.SmallTopology;

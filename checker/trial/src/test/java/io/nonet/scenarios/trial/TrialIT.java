@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.nonet.cluster.Cluster;
 import io.nonet.junit.NonetExtension;
-import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Advice;
+import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
 import io.nonet.scenarios.SmallTopology;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.nonet.scenarios.trial;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import static io.nonet.scenarios.trial.Disturbance.CHANGED_KEY;
 import static io.nonet.scenarios.trial.Disturbance.KILLED_TASK;
 import static io.nonet.scenarios.trial.Disturbance.LOST_CONSUL;
@@ -11,6 +10,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.jobs.internal.parse.ShippedJobFiles;
 import io.nonet.junit.NonetExtension;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Observation.JobTried;
@@ -19,7 +20,6 @@ import io.nonet.scenarios.SmallTopology;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobNeeds;
 import io.nonet.scenarios.workload.Polling;
-import io.nonet.jobs.internal.parse.ShippedJobFiles;
 import io.nonet.trial.internal.round.RoundJson;
 import io.nonet.trial.internal.verdict.RoundJudge;
 import java.util.List;
@@ -119,8 +119,8 @@ class TrialScopeIT {
                 .against(Disturbance.LOST_CONSUL_AGENT)
                 .check(moment -> cluster.topology()
                         .nomadClients()
-                        .forEach(
-                                client -> cluster.machines().of(client).services().start(Service.CONSUL)))
+                        .forEach(client ->
+                                cluster.machines().of(client).services().start(Service.CONSUL)))
                 .run(cluster);
 
         assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.INCONCLUSIVE);

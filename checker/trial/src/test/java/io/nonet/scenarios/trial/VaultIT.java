@@ -1,7 +1,5 @@
 package io.nonet.scenarios.trial;
 
-import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.jobs.internal.prepare.JobPreparation;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -20,6 +18,10 @@ import io.nonet.client.vault.VaultClient;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.VaultReset;
 import io.nonet.cluster.internal.WorkloadIdentities;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.jobs.internal.parse.ShippedJobFiles;
+import io.nonet.jobs.internal.prepare.JobPreparation;
+import io.nonet.jobs.internal.steps.Task;
 import io.nonet.jobs.internal.values.Texts;
 import io.nonet.jobs.internal.vault.TemplatedPolicy;
 import io.nonet.junit.NonetTest;
@@ -32,8 +34,6 @@ import io.nonet.scenarios.workload.JobNeeds;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.VaultNeeds;
-import io.nonet.jobs.internal.parse.ShippedJobFiles;
-import io.nonet.jobs.internal.steps.Task;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
@@ -116,16 +116,17 @@ class VaultIT {
 
     @Test
     void namesWhatATemplateWouldWaitFor(RunningCluster cluster) {
-        assertThatThrownBy(() ->
-                        new JobPreparation(cluster).prepare(secretive(VaultNeeds.NONE.withSecret("kv/shop/db", "user", "shop"))))
+        assertThatThrownBy(() -> new JobPreparation(cluster)
+                        .prepare(secretive(VaultNeeds.NONE.withSecret("kv/shop/db", "user", "shop"))))
                 .isInstanceOf(JobFileException.class)
                 .hasMessageContainingAll("kv/shop/db/password", "old/secretive/token");
-        assertThatThrownBy(() -> new JobPreparation(cluster).prepare(secretive(SECRETS.withPolicy("shop", "path \"old/*\" { capabilities = [\"read\"] }"))))
+        assertThatThrownBy(() -> new JobPreparation(cluster)
+                        .prepare(secretive(SECRETS.withPolicy("shop", "path \"old/*\" { capabilities = [\"read\"] }"))))
                 .isInstanceOf(JobFileException.class)
                 .hasMessageContaining("kv/data/shop/db")
                 .hasMessageNotContaining("old/secretive");
-        assertThatThrownBy(
-                        () -> new JobPreparation(cluster).prepare(secretive(SECRETS.withSetUp("vault secrets enable nonsense"))))
+        assertThatThrownBy(() -> new JobPreparation(cluster)
+                        .prepare(secretive(SECRETS.withSetUp("vault secrets enable nonsense"))))
                 .isInstanceOf(JobFileException.class)
                 .hasMessageContaining("nonsense");
     }
@@ -220,8 +221,8 @@ class VaultIT {
                 path "kv/data/shop/db" { capabilities = ["read"] }
                 path "old/{{identity.entity.aliases.auth_jwt_1a2b3c4d.metadata.%s}}" { capabilities = ["read"] }""";
 
-        assertThatThrownBy(() ->
-                        new JobPreparation(cluster).prepare(secretive(SECRETS.withPolicy("shop", rules.formatted("nomad_task")))))
+        assertThatThrownBy(() -> new JobPreparation(cluster)
+                        .prepare(secretive(SECRETS.withPolicy("shop", rules.formatted("nomad_task")))))
                 .isInstanceOf(JobFileException.class)
                 .hasMessageContaining("old/secretive");
         RunningJob job =

@@ -1,18 +1,18 @@
 package io.nonet.trial.testing;
 
-import io.nonet.observe.Subject;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.nomad.JobSpec;
+import io.nonet.jobs.internal.prepare.AdaptedJob;
+import io.nonet.jobs.internal.prepare.Substitutes;
+import io.nonet.observe.Advice;
 import io.nonet.observe.Diagnosis;
 import io.nonet.observe.Observation.JobTried;
-import io.nonet.observe.Advice;
 import io.nonet.observe.Observation.JobTried.Details;
+import io.nonet.observe.Subject;
 import io.nonet.observe.Verdict;
 import io.nonet.scenarios.trial.TrialResult;
-import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
-import io.nonet.jobs.internal.prepare.Substitutes;
 import io.nonet.trial.internal.diagnosis.Diagnoser;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.run.TrialOutcome;

@@ -1,26 +1,26 @@
 package io.nonet.cli.internal.trial;
 
-import io.nonet.observe.Subject;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.cli.ReleasedJson;
+import io.nonet.cli.internal.settings.Settings;
 import io.nonet.cluster.internal.RunRecord;
 import io.nonet.jobs.internal.model.Origin;
-import io.nonet.cli.internal.settings.Settings;
-import io.nonet.observe.Observation.JobTried;
+import io.nonet.jobs.internal.prepare.Substitutes;
 import io.nonet.observe.Advice;
-import io.nonet.observe.Observation.JobTried.Details;
 import io.nonet.observe.Finding;
+import io.nonet.observe.Observation.JobTried;
+import io.nonet.observe.Observation.JobTried.Details;
+import io.nonet.observe.Subject;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.RunFileReader;
 import io.nonet.reports.RunIndex;
 import io.nonet.reports.internal.html.Survival;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.TrialResult;
-import io.nonet.jobs.internal.prepare.Substitutes;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.diagnosis.Diagnoser;
 import io.nonet.trial.internal.finding.FindingType;

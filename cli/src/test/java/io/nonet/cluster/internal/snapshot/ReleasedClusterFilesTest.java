@@ -1,14 +1,14 @@
 package io.nonet.cluster.internal.snapshot;
 
-import io.nonet.cluster.internal.ClusterDirectory;
-import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.cluster.Service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.ActiveFault;
 import io.nonet.chaos.Chaos;
 import io.nonet.chaos.ProcessFault;
 import io.nonet.cli.TestingMachine;
+import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cluster.testing.StandingCluster;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;

@@ -1,17 +1,17 @@
 package io.nonet.digitalocean.internal.setup;
 
-import io.nonet.digitalocean.internal.ssh.SshTransport;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.internal.Json;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.MachineException;
 import io.nonet.digitalocean.internal.ssh.SshMachine;
+import io.nonet.digitalocean.internal.ssh.SshTransport;
+import io.nonet.support.internal.Resources;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import io.nonet.topology.config.internal.MachineFile;
-import io.nonet.support.internal.Resources;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.time.Duration;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.TimeoutRetry;
-import io.nonet.support.internal.FileErrors;
 import io.nonet.observe.files.internal.OwnerOnly;
+import io.nonet.support.internal.FileErrors;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;

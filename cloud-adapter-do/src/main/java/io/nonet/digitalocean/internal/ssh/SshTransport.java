@@ -1,9 +1,8 @@
 package io.nonet.digitalocean.internal.ssh;
 
-import java.util.stream.Collectors;
-import io.nonet.cluster.internal.ShellWord;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.nonet.cluster.internal.ShellWord;
 import io.nonet.digitalocean.internal.ssh.SshAccess.SshAddress;
 import io.nonet.stream.internal.Transport;
 import java.io.ByteArrayOutputStream;
@@ -14,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.apache.sshd.client.channel.ChannelExec;
 import org.apache.sshd.client.session.ClientSession;
 
@@ -29,7 +29,6 @@ public record SshTransport(SshAccess access, SshAddress address) implements Tran
             + " NOMAD_CACERT=/etc/nonet/tls/ca.pem"
             + " NOMAD_CLIENT_CERT=/etc/nonet/tls/node.pem"
             + " NOMAD_CLIENT_KEY=/etc/nonet/tls/node-key.pem";
-
 
     @Override
     public Session open(List<String> arguments, Duration limit) throws IOException {

@@ -1,12 +1,12 @@
 package io.nonet.digitalocean.internal.setup;
 
-import io.nonet.digitalocean.internal.ssh.SshTransport;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.digitalocean.internal.ssh.SshTransport;
 import io.nonet.image.internal.ImageRecipe;
+import io.nonet.support.internal.Resources;
 import io.nonet.topology.Role;
 import io.nonet.topology.config.internal.MachineFile;
-import io.nonet.support.internal.Resources;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package io.nonet.digitalocean.internal.ssh;
 
-import io.nonet.architecture.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.architecture.Checkout;
 import io.nonet.digitalocean.internal.ssh.SshAccess.HostKeys;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;

@@ -1,14 +1,15 @@
 package io.nonet.agentfiles.internal;
 
-import java.util.List;
-import io.nonet.topology.Agent;
-import java.nio.file.Path;
-import io.nonet.agentfiles.internal.template.AgentTexts;
-import java.util.Map;
-import io.nonet.topology.Topology;
 import io.nonet.agentfiles.internal.derive.DerivedCluster;
-import io.nonet.topology.profiles.internal.FolderReader;
 import io.nonet.agentfiles.internal.derive.FolderMessages;
+import io.nonet.agentfiles.internal.template.AgentTexts;
+import io.nonet.topology.Agent;
+import io.nonet.topology.Topology;
+import io.nonet.topology.profiles.internal.FolderReader;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
 /** Makes a topology of the user's own agents' files. The agents get the user's behaviour, and no address or secret of the files is kept. */
 public final class AgentFilesReader implements FolderReader {
     @Override
@@ -24,6 +25,16 @@ public final class AgentFilesReader implements FolderReader {
     public static Topology ofTexts(String folder, Map<String, String> texts, List<String> values) {
         FolderMessages remarks = new FolderMessages();
         DerivedCluster derived = DerivedCluster.of(folder, AgentTexts.in(texts, values, remarks), remarks);
-        return Topology.builder().nodes(derived.nodes()).consul(derived.nodes().getFirst().runs(Agent.CONSUL)).datacenter(derived.datacenter()).region(derived.region()).drivers(derived.drivers()).acl(derived.acl()).connect(derived.connect()).vault(derived.vault()).build().withLike(derived.profiles(), derived.raftMultiplier());
+        return Topology.builder()
+                .nodes(derived.nodes())
+                .consul(derived.nodes().getFirst().runs(Agent.CONSUL))
+                .datacenter(derived.datacenter())
+                .region(derived.region())
+                .drivers(derived.drivers())
+                .acl(derived.acl())
+                .connect(derived.connect())
+                .vault(derived.vault())
+                .build()
+                .withLike(derived.profiles(), derived.raftMultiplier());
     }
 }

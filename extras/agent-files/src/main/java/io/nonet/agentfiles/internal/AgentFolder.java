@@ -1,10 +1,10 @@
 package io.nonet.agentfiles.internal;
 
+import io.nonet.agentfiles.internal.template.AgentTexts;
 import io.nonet.support.internal.FileErrors;
+import io.nonet.support.internal.Utf8;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.profiles.internal.AgentText;
-import io.nonet.support.internal.Utf8;
-import io.nonet.agentfiles.internal.template.AgentTexts;
 import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,17 +1,18 @@
 package io.nonet.agentfiles.internal;
 
-import io.nonet.topology.file.TopologyFile;
-import org.junit.jupiter.api.Test;
-import java.util.Map;
-import java.util.List;
-import io.nonet.topology.internal.EffectiveSettings;
-import io.nonet.topology.Topology;
-import io.nonet.topology.Role;
-import io.nonet.topology.Layout;
-import io.nonet.topology.ConfigurationFile;
-import io.nonet.topology.Agent;
 import static org.assertj.core.api.Assertions.assertThat;
-import io.nonet.agentfiles.internal.AgentFilesReader;
+
+import io.nonet.topology.Agent;
+import io.nonet.topology.ConfigurationFile;
+import io.nonet.topology.Layout;
+import io.nonet.topology.Role;
+import io.nonet.topology.Topology;
+import io.nonet.topology.file.TopologyFile;
+import io.nonet.topology.internal.EffectiveSettings;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
 class SavedTopologyTest {
     @Test
     void agentsBehaveTheSameWithoutTheirFolder() {
@@ -22,7 +23,9 @@ class SavedTopologyTest {
                                 "server/nomad.hcl",
                                         "server { enabled = true\nbootstrap_expect = 3\nheartbeat_grace = \"1m\" }",
                                 "client/nomad.hcl",
-                                        "client { enabled = true\nservers = [\"a\"]\nmax_kill_timeout = \"9s\" }"), List.of()).toBuilder()
+                                        "client { enabled = true\nservers = [\"a\"]\nmax_kill_timeout = \"9s\" }"),
+                        List.of())
+                .toBuilder()
                 .configuration(
                         ConfigurationFile.of(Agent.CONSUL, "a/x.hcl", "log_level = \"trace\""),
                         ConfigurationFile.of(Agent.NOMAD, "b/x.hcl", "log_level = \"warn\"", Role.NOMAD_CLIENT))

@@ -1,14 +1,14 @@
 package io.nonet.scenarios.drills;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.client.ApiException;
 import io.nonet.client.consul.CatalogNode;
-import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.NodeShell;
 import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.running.AgentSystem;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import io.nonet.junit.internal.Scenario;
@@ -120,7 +120,9 @@ record AclRolloutScenario(RunningCluster cluster, Story story) implements Cluste
     /** An agent without its token seems to work until something about its node changes. */
     private void requireAgentTokens() {
         String change = "echo 'node_meta { drill = \"done\" }' >/etc/consul.d/meta.hcl && sv hup /etc/service/consul";
-        cluster.machines().all().forEach(machine -> machine.run(SOON, "cannot reload Consul", List.of("sh", "-c", change)));
+        cluster.machines()
+                .all()
+                .forEach(machine -> machine.run(SOON, "cannot reload Consul", List.of("sh", "-c", change)));
         await("the change in the catalog", Polling.READY_AGAIN)
                 .untilAsserted(() -> assertThat(cluster.consul().catalog().nodes())
                         .filteredOn(node -> !node.meta().containsKey("drill"))

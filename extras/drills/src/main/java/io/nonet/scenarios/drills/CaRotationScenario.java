@@ -1,27 +1,27 @@
 package io.nonet.scenarios.drills;
 
-import io.nonet.procedures.internal.CertificateRenewal;
-import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.client.ApiUnreachableException;
 import io.nonet.client.HttpApi;
 import io.nonet.client.MutualTls;
-import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.NodeShell;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.Access;
+import io.nonet.cluster.internal.running.AgentSystem;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import io.nonet.junit.internal.Scenario;
+import io.nonet.procedures.internal.CertificateRenewal;
 import io.nonet.scenarios.internal.Mistakes;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.internal.NodeFiles;
-import io.nonet.topology.pki.internal.Authority;
 import io.nonet.topology.pki.Identity;
+import io.nonet.topology.pki.internal.Authority;
 import io.nonet.topology.pki.internal.ClusterSecrets;
 import java.time.Instant;
 import java.util.Set;
@@ -40,8 +40,8 @@ record CaRotationScenario(RunningCluster cluster, Story story) implements Cluste
             Access old = cluster.directory().read();
             Set<String> allocations = drill.web.runningIds();
             operator().rotateCa();
-            MutualTls ofOld = MutualTls.client(
-                    old.operator(), cluster.directory().read().caCertificatePem());
+            MutualTls ofOld =
+                    MutualTls.client(old.operator(), cluster.directory().read().caCertificatePem());
             drill.reached("no agent accepts a certificate of the old CA", () -> {
                 for (AgentSystem system : cluster.systems().all()) {
                     assertThat(system.agents()).allSatisfy(node -> {

@@ -1,10 +1,10 @@
 package io.nonet.scenarios.drills;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cluster.CertificateRotation;
 import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import io.nonet.junit.internal.Scenario;
@@ -67,7 +67,8 @@ record CertificateExpiryScenario(RunningCluster cluster, Story story) implements
         premise(
                 "its certificate has expired",
                 await("a refusal", LIFETIME.plus(SOON)).pollInterval(Duration.ofSeconds(1)),
-                () -> assertThat(cluster.machines().of(node())
+                () -> assertThat(cluster.machines()
+                                .of(node())
                                 .exec(SOON, List.of("consul", "members"))
                                 .stderr())
                         .contains("certificate has expired"));

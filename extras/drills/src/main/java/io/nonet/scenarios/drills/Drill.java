@@ -1,8 +1,5 @@
 package io.nonet.scenarios.drills;
 
-import io.nonet.jobs.internal.running.TrafficSender;
-import io.nonet.jobs.internal.running.JobWaits;
-import io.nonet.cluster.internal.running.RunningCluster;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -12,6 +9,10 @@ import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.KnownDifference;
 import io.nonet.cluster.internal.TimingError;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.jobs.internal.running.JobWaits;
+import io.nonet.jobs.internal.running.TrafficSender;
+import io.nonet.jobs.internal.steps.WorkloadSteps;
 import io.nonet.junit.Story;
 import io.nonet.observe.internal.Notes;
 import io.nonet.observe.internal.Repair;
@@ -20,7 +21,6 @@ import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.ServiceTraffic;
-import io.nonet.jobs.internal.steps.WorkloadSteps;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
@@ -141,7 +141,8 @@ final class Drill implements ClusterStory, AutoCloseable {
                 () -> await("a line with " + sign, Polling.READY_AGAIN)
                         .pollInterval(Duration.ofMillis(500))
                         .until(
-                                () -> cluster.machines().of(node)
+                                () -> cluster.machines()
+                                        .of(node)
                                         .log(service, 500)
                                         .lines()
                                         .filter(pattern.asPredicate())

@@ -1,16 +1,16 @@
 package io.nonet.scenarios.drills;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.Injection;
 import io.nonet.chaos.ProcessFault;
 import io.nonet.client.Member;
-import io.nonet.procedures.internal.GossipRotation;
 import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import io.nonet.junit.internal.Scenario;
+import io.nonet.procedures.internal.GossipRotation;
 import io.nonet.scenarios.internal.Mistakes;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.Polling;
@@ -41,7 +41,8 @@ record GossipRotationScenario(RunningCluster cluster, Story story) implements Cl
         try (Drill drill = new Drill(cluster, story)) {
             Set<String> old = keys();
             NodeSpec away = clients().get(2);
-            GossipRotation rotation = GossipRotation.on(cluster, cluster.systems().consul());
+            GossipRotation rotation =
+                    GossipRotation.on(cluster, cluster.systems().consul());
             try (Injection killed = takeAway(away)) {
                 rotation.install();
                 cluster.shell(leader(Agent.CONSUL)).run("consul members -status=failed");

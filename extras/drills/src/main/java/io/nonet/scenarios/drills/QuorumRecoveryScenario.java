@@ -1,13 +1,13 @@
 package io.nonet.scenarios.drills;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.NoAgreedLeaderException;
 import io.nonet.cluster.NodeShell;
 import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.running.AgentSystem;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import io.nonet.junit.internal.Scenario;

@@ -1,11 +1,11 @@
 package io.nonet.scenarios.drills;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.RaftServer;
-import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.running.AgentSystem;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import io.nonet.junit.internal.Scenario;
@@ -41,7 +41,8 @@ record ServerReplacementScenario(RunningCluster cluster, Story story) implements
             List<NodeSpec> old = cluster.topology().nodes();
             Set<String> allocations = drill.web.runningIds();
             for (int round = 0; round < 3; round++) {
-                cluster.systems().all()
+                cluster.systems()
+                        .all()
                         .forEach(system ->
                                 operator.addNode(system.agent().servers().label()));
                 awaitReady();
@@ -71,7 +72,9 @@ record ServerReplacementScenario(RunningCluster cluster, Story story) implements
             cluster.shell(leader(Agent.CONSUL)).run("consul operator autopilot set-config -last-contact-threshold=1ns");
             for (NodeSpec server : old.subList(0, 2)) {
                 operator().withoutWaiting().addNode(Role.CONSUL_SERVER.label());
-                step("switch " + server.name() + " off at once", cluster.machines().of(server)::powerOff);
+                step(
+                        "switch " + server.name() + " off at once",
+                        cluster.machines().of(server)::powerOff);
                 cluster.timeline()
                         .record(new Observation.NodeState(server.name(), Optional.empty(), Observation.State.DOWN));
             }

@@ -1,13 +1,13 @@
 package io.nonet.scenarios.drills;
 
-import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.cluster.internal.snapshot.SnapshotFile;
-import io.nonet.cluster.internal.snapshot.ClusterSnapshots;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.nomad.Variable;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.Snapshots;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.cluster.internal.snapshot.ClusterSnapshots;
+import io.nonet.cluster.internal.snapshot.SnapshotFile;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import io.nonet.junit.internal.Scenario;

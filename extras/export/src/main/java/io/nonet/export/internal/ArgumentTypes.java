@@ -4,12 +4,12 @@ import static java.util.Map.entry;
 
 import io.nonet.chaos.link.Effect;
 import io.nonet.chaos.link.Scope;
+import io.nonet.cli.internal.host.InputFile.WrongFileException;
 import io.nonet.client.nomad.DrainSpec;
 import io.nonet.cluster.CertificateRotation;
 import io.nonet.cluster.NodeChanges;
 import io.nonet.cluster.Snapshots;
 import io.nonet.support.internal.VisibleText;
-import io.nonet.cli.internal.host.InputFile.WrongFileException;
 import io.nonet.topology.Agent;
 import java.util.Map;
 

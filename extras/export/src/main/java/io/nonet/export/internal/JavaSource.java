@@ -1,8 +1,8 @@
 package io.nonet.export.internal;
 
+import io.nonet.cli.internal.host.InputFile.WrongFileException;
 import io.nonet.observe.Observation.CommandCalled.Argument;
 import io.nonet.support.internal.VisibleText;
-import io.nonet.cli.internal.host.InputFile.WrongFileException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.nonet.chaos.Injections;
 import io.nonet.cli.internal.command.ExitCode;
-import io.nonet.export.internal.Replay.Step;
 import io.nonet.cli.internal.fault.NoRepair;
+import io.nonet.export.internal.Replay.Step;
 import io.nonet.observe.FaultStage;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Observation.CommandCalled.Argument;

@@ -1,11 +1,11 @@
 package io.nonet.export.internal;
 
+import io.nonet.cli.internal.host.InputFile.WrongFileException;
 import io.nonet.cli.internal.record.Export;
 import io.nonet.cluster.Cluster;
 import io.nonet.junit.NonetExtension;
 import io.nonet.junit.NonetTest;
 import io.nonet.operator.Operator;
-import io.nonet.cli.internal.host.InputFile.WrongFileException;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Layout;
 import io.nonet.topology.Topology;

@@ -1,7 +1,8 @@
 package io.nonet.export.internal;
 
 import picocli.CommandLine;
-    /** The parsers of the commands. They are a service, since the package that lists the commands depends on this one. */
-    public interface ParserSource {
-        CommandLine of(String name);
-    }
+
+/** The parsers of the commands. They are a service, since the package that lists the commands depends on this one. */
+public interface ParserSource {
+    CommandLine of(String name);
+}

@@ -1,8 +1,8 @@
 package io.nonet.export.internal;
 
-import io.nonet.cli.internal.record.JobCalls;
 import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.cli.internal.command.SecretMask;
+import io.nonet.cli.internal.record.JobCalls;
 import io.nonet.observe.FaultStage;
 import io.nonet.observe.TimedObservation;
 import io.nonet.observe.internal.RecordedCommand;

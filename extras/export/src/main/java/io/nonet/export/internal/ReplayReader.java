@@ -1,18 +1,17 @@
 package io.nonet.export.internal;
 
-import io.nonet.reports.model.RunReader;
 import io.nonet.cli.internal.command.ExitCode;
-import io.nonet.export.internal.Replay.Step;
+import io.nonet.cli.internal.host.InputFile.WrongFileException;
 import io.nonet.cluster.internal.LaunchedTopology;
+import io.nonet.export.internal.Replay.Step;
 import io.nonet.observe.FaultStage;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Observation.CommandCalled;
 import io.nonet.observe.TimedObservation;
 import io.nonet.observe.internal.KeptRun;
 import io.nonet.observe.internal.RecordedCommand;
+import io.nonet.reports.model.RunReader;
 import io.nonet.support.internal.VisibleText;
-import io.nonet.cli.internal.host.InputFile.WrongFileException;
-import io.nonet.topology.Topology;
 import io.nonet.topology.Topology;
 import java.time.Duration;
 import java.time.Instant;
@@ -208,7 +207,8 @@ final class ReplayReader {
 
     /** Returns the topology to launch. It has any subnet, so that it can run beside the recorded cluster, unless addresses are needed. */
     private Topology toLaunch() {
-        Topology.Builder builder = topology.toBuilder().name(Topology.nineNodes().name());
+        Topology.Builder builder =
+                topology.toBuilder().name(Topology.nineNodes().name());
         String subnet = topology.subnet().orElseThrow().toString();
         String prefix = subnet.substring(0, subnet.lastIndexOf('.') + 1);
         Stream<String> texts = Stream.concat(

@@ -1,13 +1,14 @@
 package io.nonet.export.internal;
 
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
-import java.util.Map;
 import static java.util.Objects.requireNonNull;
+
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
 /** Fills the slots of a template, such as {@code @NAME@}. */
 final class Slots {
     private static final Pattern SLOT = Pattern.compile("@([A-Z]+)@");
-
 
     private Slots() {}
 

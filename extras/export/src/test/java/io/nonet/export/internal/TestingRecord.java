@@ -13,7 +13,6 @@ import io.nonet.observe.internal.RecordedCommand;
 import io.nonet.topology.Layout;
 import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
-import io.nonet.topology.Topology;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,23 +1,23 @@
 package io.nonet.scenarios.consistency;
 
-import io.nonet.histories.internal.judge.Judges;
-import io.nonet.cluster.internal.running.RunningCluster;
 import static io.nonet.scenarios.consistency.Promise.label;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.Fault;
 import io.nonet.chaos.ProcessFault;
 import io.nonet.chaos.ProcessFault.Action;
+import io.nonet.client.consul.Consistency;
+import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.TimingError;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.histories.internal.history.History;
 import io.nonet.histories.internal.history.Model;
 import io.nonet.histories.internal.judge.Budget;
 import io.nonet.histories.internal.judge.Judgement;
+import io.nonet.histories.internal.judge.Judges;
 import io.nonet.histories.internal.judge.Ruling;
 import io.nonet.histories.internal.workload.RunningWorkload;
 import io.nonet.histories.internal.workload.Workload;
-import io.nonet.client.consul.Consistency;
-import io.nonet.cluster.Service;
-import io.nonet.cluster.internal.TimingError;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import io.nonet.junit.internal.Scenario;
@@ -66,7 +66,8 @@ record ConsistencyScenario(RunningCluster cluster, Story story, Random random) i
         RaftSteps raft = RaftSteps.consul(cluster, story);
         NodeSpec leader = raft.leader();
         List<String> followers = names(without(leader, cluster.topology().consulServers()));
-        RunningWorkload workload = new RunningWorkload(Workload.REGISTER, cluster, cluster.machines(), cluster.systems(), random);
+        RunningWorkload workload =
+                new RunningWorkload(Workload.REGISTER, cluster, cluster.machines(), cluster.systems(), random);
         try (workload) {
             awaitCalls(workload, "before the fault", 0);
             disturbance
@@ -74,7 +75,9 @@ record ConsistencyScenario(RunningCluster cluster, Story story, Random random) i
                     .ifPresentOrElse(
                             fault -> injectAndHeal("cause the fault: " + disturbance, fault, workload),
                             () -> restartAll(raft, workload));
-            step("wait until the cluster is ready", () -> cluster.readiness().check().heal(READY_AGAIN));
+            step(
+                    "wait until the cluster is ready",
+                    () -> cluster.readiness().check().heal(READY_AGAIN));
             awaitCalls(workload, "after the fault", now());
         } catch (RuntimeException | AssertionError late) {
             // The calls so far may have shown something worse.
@@ -216,6 +219,8 @@ record ConsistencyScenario(RunningCluster cluster, Story story, Random random) i
             premise("the agent runs as a new process", restart::awaitEffect);
         }
         raft.awaitCaughtUp(server, leaderIndex);
-        step("wait until all servers are healthy", () -> cluster.readiness().check().heal(READY_AGAIN));
+        step(
+                "wait until all servers are healthy",
+                () -> cluster.readiness().check().heal(READY_AGAIN));
     }
 }

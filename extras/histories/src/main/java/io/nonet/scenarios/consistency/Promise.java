@@ -1,8 +1,8 @@
 package io.nonet.scenarios.consistency;
 
+import io.nonet.client.consul.Consistency;
 import io.nonet.histories.internal.judge.Judgement;
 import io.nonet.histories.internal.judge.Ruling;
-import io.nonet.client.consul.Consistency;
 import io.nonet.observe.Observation.Promised;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.nonet.scenarios.consistency;
 
-import io.nonet.architecture.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.architecture.Checkout;
 import io.nonet.client.consul.Consistency;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,23 +1,23 @@
 package io.nonet.procedures.internal;
 
-import io.nonet.cluster.internal.running.Operations;
-import io.nonet.cluster.internal.ClusterDirectory;
-import io.nonet.cluster.internal.Access;
-import io.nonet.cluster.internal.Machine;
-import io.nonet.cluster.internal.running.Procedure;
-import io.nonet.cluster.internal.Parallel;
-import io.nonet.cluster.internal.NodeNames;
-import io.nonet.cluster.internal.running.AgentSystem;
-import io.nonet.cluster.internal.UnfinishedOperation;
-import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.cluster.internal.ProvisionedCluster;
-import io.nonet.cluster.Service;
-import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.cluster.Cluster;
-import io.nonet.cluster.CertificateRotation.Nomad;
 import io.nonet.client.ApiException;
 import io.nonet.client.HttpApi;
 import io.nonet.client.MutualTls;
+import io.nonet.cluster.CertificateRotation.Nomad;
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.Access;
+import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.NodeNames;
+import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.ProvisionedCluster;
+import io.nonet.cluster.internal.UnfinishedOperation;
+import io.nonet.cluster.internal.running.AgentSystem;
+import io.nonet.cluster.internal.running.Operations;
+import io.nonet.cluster.internal.running.Procedure;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Port;
@@ -27,8 +27,8 @@ import io.nonet.topology.TopologyException;
 import io.nonet.topology.config.internal.MachineFile;
 import io.nonet.topology.internal.Components;
 import io.nonet.topology.internal.NodeFiles;
-import io.nonet.topology.pki.internal.Authority;
 import io.nonet.topology.pki.Identity;
+import io.nonet.topology.pki.internal.Authority;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -95,7 +95,9 @@ public final class CertificateRenewal {
 
     private void giveAll(List<NodeSpec> nodes, Authority authority, Optional<Duration> lifetime, Nomad how) {
         // A certificate that is meant to expire may do so before the cluster is ready.
-        Runnable recover = lifetime.filter(time -> nodes.size() == 1).isPresent() ? () -> {} : cluster.operations().recovery();
+        Runnable recover = lifetime.filter(time -> nodes.size() == 1).isPresent()
+                ? () -> {}
+                : cluster.operations().recovery();
         List<NodeSpec> inOrder =
                 new ArrayList<>(cluster.systems().all().getLast().inRollingOrder(nodes));
         nodes.stream().filter(node -> !inOrder.contains(node)).forEach(inOrder::add);
@@ -134,8 +136,7 @@ public final class CertificateRenewal {
     /** Creates an authority for the names and the subnet of this cluster. Nobody trusts it yet. */
     public Authority newAuthority(Duration lifetime) {
         // Only the provider knows the subnet of a cluster that this process has launched.
-        Topology placed = cluster
-                .provisioner()
+        Topology placed = cluster.provisioner()
                 .find(cluster.name())
                 .flatMap(ProvisionedCluster::topology)
                 .orElseGet(cluster::topology);
@@ -164,8 +165,8 @@ public final class CertificateRenewal {
 
     /** Lets all nodes and the operator trust no other authority. */
     public void trustOnly(Authority next) {
-        Access access = new Access(
-                next.certificatePem(), cluster.directory().read().operator());
+        Access access =
+                new Access(next.certificatePem(), cluster.directory().read().operator());
         MutualTls only = MutualTls.client(access.operator(), access.caCertificatePem());
         giveAuthorities("remove the old CA from ", next.certificatePem(), "answers", url -> answers(url, only));
         cluster.credentials().recordAccess(access);
@@ -186,7 +187,8 @@ public final class CertificateRenewal {
             cluster.shell(node)
                     .asCommand(
                             verb + NodeFiles.CA_FILE,
-                            () -> cluster.machines().of(node)
+                            () -> cluster.machines()
+                                    .of(node)
                                     .write(List.of(new MachineFile(NodeFiles.CA_FILE, pem, NodeFiles.PUBLIC))));
             for (AgentSystem system : running(node)) {
                 hangUp(node, system);
@@ -240,7 +242,8 @@ public final class CertificateRenewal {
                     .formatted(NodeFiles.CERTIFICATE_FILE, NodeFiles.KEY_FILE, port.number());
             procedure.require(
                     system.agent().title() + " on " + node.name() + " shows its new certificate",
-                    () -> cluster.machines().of(node)
+                    () -> cluster.machines()
+                            .of(node)
                             .attempt(show)
                             .stdout()
                             .contains(identity.certificatePem().strip()));

@@ -1,15 +1,15 @@
 package io.nonet.procedures.internal;
 
-import io.nonet.cluster.internal.operation.OperationCall;
-import io.nonet.topology.settings.internal.ConfigurationFiles;
 import io.nonet.cluster.internal.NamedNode;
+import io.nonet.cluster.internal.Words;
+import io.nonet.cluster.internal.operation.OperationCall;
 import io.nonet.cluster.internal.running.NodeResolver;
 import io.nonet.support.internal.FileErrors;
-import io.nonet.cluster.internal.Words;
+import io.nonet.support.internal.Utf8;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.TopologyException;
-import io.nonet.support.internal.Utf8;
+import io.nonet.topology.settings.internal.ConfigurationFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -50,7 +50,12 @@ final class ConfigurationRollout {
     /** Returns the keys that a reload does not take. */
     List<String> apply(Optional<Agent> agent, List<String> words, boolean restarts) {
         return call.change(() -> {
-            List<NamedNode> named = new NodeResolver(call.cluster(), call.cluster().directory(), call.cluster().procedure(), call.cluster().systems()::of).resolve(OperationCall.requireAny(words));
+            List<NamedNode> named = new NodeResolver(
+                            call.cluster(),
+                            call.cluster().directory(),
+                            call.cluster().procedure(),
+                            call.cluster().systems()::of)
+                    .resolve(OperationCall.requireAny(words));
             List<NodeSpec> nodes =
                     named.stream().map(NamedNode::node).distinct().toList();
             Agent chosen = agent.orElseGet(() -> guess(named));

@@ -1,16 +1,16 @@
 package io.nonet.procedures.internal;
 
-import io.nonet.cluster.internal.running.Operations;
-import io.nonet.cluster.internal.Machine;
-import io.nonet.cluster.internal.running.Procedure;
-import io.nonet.cluster.internal.Parallel;
-import io.nonet.cluster.internal.NodeNames;
-import io.nonet.cluster.internal.running.Reachability;
-import io.nonet.cluster.internal.running.AgentSystem;
-import io.nonet.cluster.internal.UnfinishedOperation;
-import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.client.GossipKeyring;
 import io.nonet.client.Member;
+import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.NodeNames;
+import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.UnfinishedOperation;
+import io.nonet.cluster.internal.running.AgentSystem;
+import io.nonet.cluster.internal.running.Operations;
+import io.nonet.cluster.internal.running.Procedure;
+import io.nonet.cluster.internal.running.Reachability;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Port;
@@ -48,7 +48,8 @@ public final class GossipRotation {
         NodeSpec leader = procedure.leader(system);
         // Gossip takes up to a minute to notice a partition.
         List<NodeSpec> reached = Reachability.from(
-                cluster.machines(), cluster.outages(),
+                cluster.machines(),
+                cluster.outages(),
                 leader,
                 system.gossiping(),
                 system.agent() == Agent.CONSUL ? Port.CONSUL_SERF : Port.NOMAD_SERF);
@@ -109,10 +110,12 @@ public final class GossipRotation {
                 "set encrypt to NEW_KEY in " + path + " of each member",
                 () -> Parallel.forEach(
                         system.gossiping(),
-                        node -> cluster.machines().find(node)
+                        node -> cluster.machines()
+                                .find(node)
                                 .filter(Machine::isUp)
                                 .ifPresent(machine -> {
-                                    String text = cluster.machines().of(node)
+                                    String text = cluster.machines()
+                                            .of(node)
                                             .sh("cat " + path)
                                             .replaceFirst("(\"encrypt\"\\s*:\\s*\")[^\"]*", "$1" + key);
                                     machine.write(List.of(new MachineFile(path, text, NodeFiles.SECRET)));

@@ -1,13 +1,13 @@
 package io.nonet.procedures.internal;
 
-import io.nonet.cluster.internal.operation.OperationCall;
-import io.nonet.cluster.internal.snapshot.ClusterSnapshots;
-import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.CertificateRotation;
 import io.nonet.cluster.Snapshots;
 import io.nonet.cluster.internal.UnfinishedOperation;
 import io.nonet.cluster.internal.Words;
+import io.nonet.cluster.internal.operation.OperationCall;
+import io.nonet.cluster.internal.running.AgentSystem;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.cluster.internal.snapshot.ClusterSnapshots;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.TopologyException;
@@ -80,9 +80,8 @@ record Maintenance(OperationCall call) {
                 systems.forEach(system -> away.addAll(rotateGossip(system)));
             });
             if (!away.isEmpty()) {
-                call.step(
-                                "these nodes have missed the new key, and cannot come back: " + Words.names(away)
-                                        + ".\n  What to do: give them new machines with nonet node replace, without --keep-data.");
+                call.step("these nodes have missed the new key, and cannot come back: " + Words.names(away)
+                        + ".\n  What to do: give them new machines with nonet node replace, without --keep-data.");
             }
         });
         return List.copyOf(away);
@@ -93,10 +92,7 @@ record Maintenance(OperationCall call) {
         rotation.run();
         result(system.agent().title() + " has a new gossip key.");
         // A fault may also have begun meanwhile.
-        return call.isForced()
-                        || !cluster().directory().activeFaults().isEmpty()
-                ? rotation.away()
-                : List.of();
+        return call.isForced() || !cluster().directory().activeFaults().isEmpty() ? rotation.away() : List.of();
     }
 
     void rotateCertificates(Optional<Duration> lifetime, CertificateRotation.Nomad how, List<String> words) {

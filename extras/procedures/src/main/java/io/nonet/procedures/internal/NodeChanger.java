@@ -1,22 +1,22 @@
 package io.nonet.procedures.internal;
 
-import io.nonet.cluster.internal.Machine;
-import io.nonet.cluster.internal.running.Procedure;
-import io.nonet.cluster.internal.running.ConsulControl;
-import io.nonet.cluster.internal.Parallel;
-import io.nonet.cluster.internal.running.Operations;
-import io.nonet.cluster.internal.running.AgentSystem;
-import io.nonet.cluster.internal.UnfinishedOperation;
-import io.nonet.cluster.internal.NodeProvisioner;
-import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.cluster.internal.evidence.AgentLogs;
-import io.nonet.cluster.Service;
+import io.nonet.client.ClientException;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.NodeChanges;
-import io.nonet.cluster.NodeChanges.Data;
 import io.nonet.cluster.NodeChanges.Address;
-import io.nonet.client.ClientException;
+import io.nonet.cluster.NodeChanges.Data;
+import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.NodeProvisioner;
+import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.UnfinishedOperation;
+import io.nonet.cluster.internal.evidence.AgentLogs;
+import io.nonet.cluster.internal.running.AgentSystem;
+import io.nonet.cluster.internal.running.ConsulControl;
+import io.nonet.cluster.internal.running.Operations;
+import io.nonet.cluster.internal.running.Procedure;
 import io.nonet.cluster.internal.running.Quorum.Absence;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.observe.Observation;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
@@ -50,9 +50,8 @@ public final class NodeChanger implements NodeChanges {
         return new NodeChanger(cluster);
     }
 
-
-@Override
-public NodeSpec add(Role role) {
+    @Override
+    public NodeSpec add(Role role) {
         Topology topology = cluster.topology();
         cluster.currentTopology().require(role.runsNomad() ? Agent.NOMAD : Agent.CONSUL);
         NodeSpec plain = new NodeSpec(role == Role.CONSUL_SERVER ? "consul-0" : role.label() + "-0", role);
@@ -65,9 +64,8 @@ public NodeSpec add(Role role) {
                                 : new NodeSpec(plain.name(), List.of(role.label()), plain.client())));
     }
 
-
-@Override
-public NodeSpec add(NodeSpec like) {
+    @Override
+    public NodeSpec add(NodeSpec like) {
         Topology topology = cluster.topology();
         List<String> begun = operations.unfinished().stream()
                 .filter(one -> one.arguments().contains("add"))
@@ -121,10 +119,7 @@ public NodeSpec add(NodeSpec like) {
     static String nextName(Topology topology, NodeSpec like) {
         String prefix = like.name().replaceFirst("-\\d{1,6}$", "") + "-";
         return prefix
-                + Stream.concat(
-                                topology.earlierNodes().stream()
-                                        .flatMap(List::stream),
-                                topology.nodes().stream())
+                + Stream.concat(topology.earlierNodes().stream().flatMap(List::stream), topology.nodes().stream())
                         .map(NodeSpec::name)
                         .filter(name -> name.matches(prefix + "\\d{1,6}"))
                         .mapToInt(name -> Integer.parseInt(name.substring(prefix.length())) + 1)
@@ -132,9 +127,8 @@ public NodeSpec add(NodeSpec like) {
                         .orElse(0);
     }
 
-
-@Override
-public void remove(NodeSpec node) {
+    @Override
+    public void remove(NodeSpec node) {
         requireRemovable(List.of(node));
         Topology after = without(List.of(node));
         Rewiring rewiring = rewiring();
@@ -174,9 +168,8 @@ public void remove(NodeSpec node) {
         }
     }
 
-
-@Override
-public void replace(NodeSpec node, Address address, Data data) {
+    @Override
+    public void replace(NodeSpec node, Address address, Data data) {
         Topology topology = cluster.topology();
         requireReplaceable(node, data);
         Rewiring rewiring = rewiring();
@@ -224,9 +217,8 @@ public void replace(NodeSpec node, Address address, Data data) {
         awaitAgents(List.of(node));
     }
 
-
-@Override
-public void wipe(List<NodeSpec> nodes) {
+    @Override
+    public void wipe(List<NodeSpec> nodes) {
         List<Machine> machines =
                 nodes.stream().map(node -> cluster.machines().of(node)).toList();
         List<AgentSystem> emptied = cluster.systems().all().stream()
@@ -320,7 +312,9 @@ public void wipe(List<NodeSpec> nodes) {
         if (topology.acl()
                 && topology.hasConsul()
                 && cluster.systems().consul().selfDeclaredLeader().isPresent()) {
-            procedure.retry("create the ACL tokens of " + node.name(), new ConsulControl(cluster, cluster.machines(), cluster.credentials())::createMissingTokens);
+            procedure.retry(
+                    "create the ACL tokens of " + node.name(),
+                    new ConsulControl(cluster, cluster.machines(), cluster.credentials())::createMissingTokens);
         }
         List<MachineFile> files = new ArrayList<>(rewiring.files(node, addresses));
         files.addAll(own);
@@ -330,8 +324,7 @@ public void wipe(List<NodeSpec> nodes) {
         }
         procedure.step(
                 "start a new machine for " + node.name() + " at " + addresses.of(node),
-                () -> cluster
-                        .machines().add(provisioner().create(topology, node, addresses.of(node), files)));
+                () -> cluster.machines().add(provisioner().create(topology, node, addresses.of(node), files)));
         record(node, Optional.empty(), Observation.State.STARTING);
         awaitAgents(List.of(node));
         new NodeRemoval(cluster, node).rejoinNomad();
@@ -379,7 +372,8 @@ public void wipe(List<NodeSpec> nodes) {
         return cluster.machines().all().stream()
                 .filter(machine -> machine.node().runs().equals(like.runs()) && machine.isUp())
                 .min(Comparator.comparing(machine -> !machine.node().equals(like)))
-                .stream().flatMap(machine -> machine.attempt("ls /etc/consul.d/user-* /etc/nomad.d/user-*")
+                .stream()
+                .flatMap(machine -> machine.attempt("ls /etc/consul.d/user-* /etc/nomad.d/user-*")
                         .stdout()
                         .lines()
                         .filter(path -> path.matches("[\\w./-]+"))
@@ -407,8 +401,7 @@ public void wipe(List<NodeSpec> nodes) {
     }
 
     private NodeProvisioner provisioner() {
-        return cluster
-                .provisioner()
+        return cluster.provisioner()
                 .nodes()
                 .orElseThrow(() -> new EnvironmentUnusableException(
                         "Clusters on "

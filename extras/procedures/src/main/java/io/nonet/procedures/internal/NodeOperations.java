@@ -1,10 +1,10 @@
 package io.nonet.procedures.internal;
 
-import io.nonet.cluster.internal.operation.OperationCall;
-import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cluster.NodeChanges;
 import io.nonet.cluster.internal.UnfinishedOperation;
 import io.nonet.cluster.internal.Words;
+import io.nonet.cluster.internal.operation.OperationCall;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
@@ -75,8 +75,7 @@ record NodeOperations(OperationCall call) {
             nodes.forEach(node -> NodeChanger.on(cluster()).requireReplaceable(node, data));
             each("node replace", options, nodes, List.of(), node -> {
                 step(List.of(node), changes -> changes.replace(node, address, data));
-                call.result("Replaced " + withAddress(node) + ", " + (keepsData ? "with" : "without")
-                                + " its data.");
+                call.result("Replaced " + withAddress(node) + ", " + (keepsData ? "with" : "without") + " its data.");
             });
         });
     }
@@ -110,7 +109,8 @@ record NodeOperations(OperationCall call) {
                 command,
                 Stream.concat(names.stream(), done.stream()).toList(),
                 Stream.concat(names.stream(), options.stream()).toList());
-        cluster().operations()
+        cluster()
+                .operations()
                 .asOne(
                         whole,
                         () -> inOrder.forEach(node -> {

@@ -1,16 +1,16 @@
 package io.nonet.procedures.internal;
 
-import io.nonet.cluster.internal.Machine;
-import io.nonet.cluster.internal.running.Procedure;
-import io.nonet.cluster.internal.running.Reachability;
-import io.nonet.cluster.internal.running.AgentSystem;
-import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.cluster.NodeShell;
-import io.nonet.cluster.Service;
 import io.nonet.client.Member;
 import io.nonet.client.MemberStatus;
 import io.nonet.client.RaftServer;
 import io.nonet.client.nomad.NodeStub;
+import io.nonet.cluster.NodeShell;
+import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.running.AgentSystem;
+import io.nonet.cluster.internal.running.Procedure;
+import io.nonet.cluster.internal.running.Reachability;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.observe.Observation;
 import io.nonet.observe.internal.Repair;
 import io.nonet.topology.Agent;
@@ -35,7 +35,8 @@ record NodeRemoval(RunningCluster cluster, NodeSpec node) {
     }
 
     private boolean isAt(String addressAndPort, NodeSpec server) {
-        return cluster.machines().find(server)
+        return cluster.machines()
+                .find(server)
                 .filter(machine -> addressAndPort.startsWith(machine.address() + ":"))
                 .isPresent();
     }
@@ -46,7 +47,8 @@ record NodeRemoval(RunningCluster cluster, NodeSpec node) {
             return;
         }
         AgentSystem nomad = cluster.systems().nomad();
-        if (nomad.answers(node) && Reachability.hasLeader(cluster.directory(), cluster.machines(), cluster.outages(), nomad, node)) {
+        if (nomad.answers(node)
+                && Reachability.hasLeader(cluster.directory(), cluster.machines(), cluster.outages(), nomad, node)) {
             nomad.selfDeclaredLeader()
                     .ifPresent(leader -> cluster.nomad(leader)
                             .nodes()
@@ -102,10 +104,7 @@ record NodeRemoval(RunningCluster cluster, NodeSpec node) {
                         .isPresent())
                 .filter(leader -> nomad.configuration(leader).servers().stream().noneMatch(peer -> isOf(peer, node)))
                 .map(leader -> "not in Raft");
-        if (cluster.procedure()
-                        .lastProblem(TO_BE_ADDED, missing, () -> false)
-                        .isPresent()
-                && canLeave(nomad)) {
+        if (cluster.procedure().lastProblem(TO_BE_ADDED, missing, () -> false).isPresent() && canLeave(nomad)) {
             Repair.perform(cluster.timeline(), "make " + node.name() + " leave Nomad and join again", () -> {
                 leaveNomad();
                 cluster.shell(node).run("sv up /etc/service/nomad");

@@ -1,23 +1,23 @@
 package io.nonet.procedures.internal;
 
-import io.nonet.cluster.internal.running.Operations;
-import io.nonet.cluster.internal.running.Procedure;
-import io.nonet.cluster.internal.Parallel;
-import io.nonet.cluster.internal.running.AgentSystem;
-import io.nonet.cluster.internal.UnfinishedOperation;
-import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.cluster.internal.ClusterDifferences;
+import io.nonet.client.ClientException;
+import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.NodeShell;
 import io.nonet.cluster.NotReadyException;
-import io.nonet.cluster.ExecResult;
-import io.nonet.topology.settings.internal.ConfigurationFiles;
-import io.nonet.client.ClientException;
+import io.nonet.cluster.internal.ClusterDifferences;
+import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.UnfinishedOperation;
+import io.nonet.cluster.internal.running.AgentSystem;
+import io.nonet.cluster.internal.running.Operations;
+import io.nonet.cluster.internal.running.Procedure;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.topology.Agent;
 import io.nonet.topology.ConfigurationFile;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.config.internal.MachineFile;
 import io.nonet.topology.internal.NodeFiles;
+import io.nonet.topology.settings.internal.ConfigurationFiles;
 import java.io.File;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -69,10 +69,13 @@ public final class Reconfiguration {
     public Optional<String> refusal(NodeSpec node) {
         cluster.machines().of(node).write(List.of(new MachineFile(ARRIVING, NodeFiles.textOf(file), NodeFiles.SECRET)));
         NodeShell shell = cluster.shell(node);
-        cluster.machines().of(node).sh("rm -rf %1$s && cp -a %2$s %1$s && cd %1$s && rm -f %3$s && mv %4$s %5$s"
-                .formatted(NEXT, folder, sameName(), ARRIVING, name));
-        ExecResult result = cluster.machines().of(node).attempt(
-                (file.agent() == Agent.CONSUL ? "consul validate -quiet " : "nomad config validate ") + NEXT);
+        cluster.machines()
+                .of(node)
+                .sh("rm -rf %1$s && cp -a %2$s %1$s && cd %1$s && rm -f %3$s && mv %4$s %5$s"
+                        .formatted(NEXT, folder, sameName(), ARRIVING, name));
+        ExecResult result = cluster.machines()
+                .of(node)
+                .attempt((file.agent() == Agent.CONSUL ? "consul validate -quiet " : "nomad config validate ") + NEXT);
         return result.succeeded()
                 ? Optional.empty()
                 : Optional.of(inOneLine(result.stdout() + result.stderr()).replace(NEXT + "/" + name, file.name()));
@@ -138,7 +141,8 @@ public final class Reconfiguration {
     }
 
     private void change(List<NodeSpec> inOrder, boolean restarts, UnfinishedOperation operation) {
-        Consumer<NodeSpec> activate = restarts ? one -> cluster.restarts().restartAnyway(system, one) : this::reloadOrStart;
+        Consumer<NodeSpec> activate =
+                restarts ? one -> cluster.restarts().restartAnyway(system, one) : this::reloadOrStart;
         Runnable recover = restarts ? cluster.operations().recovery() : () -> {};
         List<NodeSpec> changed = new ArrayList<>();
         for (NodeSpec node : inOrder) {
@@ -148,8 +152,9 @@ public final class Reconfiguration {
             NodeShell shell = cluster.shell(node);
             shell.asCommand(
                     "write " + folder + "/" + name,
-                    () -> cluster.machines().of(node).sh(
-                            "{ [ -e %1$s ] || cp -a %2$s %1$s; } && ".formatted(backup, folder) + take(NEXT)));
+                    () -> cluster.machines()
+                            .of(node)
+                            .sh("{ [ -e %1$s ] || cp -a %2$s %1$s; } && ".formatted(backup, folder) + take(NEXT)));
             changed.add(0, node);
             try {
                 activate.accept(node);
@@ -175,7 +180,9 @@ public final class Reconfiguration {
     private void undo(List<NodeSpec> changed, Consumer<NodeSpec> activate, Runnable recover) {
         for (NodeSpec node : changed) {
             NodeShell shell = cluster.shell(node);
-            shell.asCommand("put the old files back", () -> cluster.machines().of(node).sh(take(backup) + " && rm -rf " + backup));
+            shell.asCommand(
+                    "put the old files back",
+                    () -> cluster.machines().of(node).sh(take(backup) + " && rm -rf " + backup));
         }
         changed.forEach(activate);
         recover.run();
@@ -192,7 +199,8 @@ public final class Reconfiguration {
 
     /** The file that a node has under the same name. */
     private Optional<ConfigurationFile> replaced(NodeSpec node) {
-        String text = cluster.machines().of(node)
+        String text = cluster.machines()
+                .of(node)
                 .attempt("cd " + folder + " && cat " + sameName())
                 .stdout();
         try {
@@ -218,7 +226,9 @@ public final class Reconfiguration {
             procedure.require(
                     "Nomad on " + node.name() + " reloads",
                     () -> !cluster.machines().of(node).attempt(start).stdout().equals(before) && system.answers(node));
-            String errors = cluster.machines().of(node).attempt("tail -n +$(" + start + " | cut -d : -f 1) " + log
+            String errors = cluster.machines()
+                    .of(node)
+                    .attempt("tail -n +$(" + start + " | cut -d : -f 1) " + log
                             + " | grep -E 'Invalid log level|Failed to reload|reloading .* failed|failed to reload'")
                     .stdout();
             if (!errors.isEmpty()) {

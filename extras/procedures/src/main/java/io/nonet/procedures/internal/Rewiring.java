@@ -1,15 +1,15 @@
 package io.nonet.procedures.internal;
 
-import io.nonet.cluster.internal.launch.NodeContents;
-import io.nonet.cluster.internal.Access;
-import io.nonet.cluster.internal.Machine;
-import io.nonet.cluster.internal.Parallel;
-import io.nonet.cluster.internal.NodeProvisioner;
-import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.cluster.EnvironmentUnusableException;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.internal.Access;
+import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.NodeProvisioner;
+import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.launch.NodeContents;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Link;
 import io.nonet.topology.NodeSpec;
@@ -22,8 +22,8 @@ import io.nonet.topology.internal.Components;
 import io.nonet.topology.internal.LinkTable;
 import io.nonet.topology.internal.Links;
 import io.nonet.topology.internal.ListenedLink;
-import io.nonet.topology.pki.internal.Authority;
 import io.nonet.topology.pki.Identity;
+import io.nonet.topology.pki.internal.Authority;
 import io.nonet.topology.pki.internal.ClusterSecrets;
 import java.net.URLEncoder;
 import java.time.Duration;

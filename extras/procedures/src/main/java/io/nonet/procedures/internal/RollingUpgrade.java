@@ -1,18 +1,18 @@
 package io.nonet.procedures.internal;
 
-import io.nonet.cluster.internal.operation.OperationCall;
-import io.nonet.cluster.internal.running.AgentSystem;
-import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.Capability;
 import io.nonet.cluster.internal.UnfinishedOperation;
 import io.nonet.cluster.internal.VersionCheck;
 import io.nonet.cluster.internal.Words;
+import io.nonet.cluster.internal.operation.OperationCall;
+import io.nonet.cluster.internal.running.AgentSystem;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
-import io.nonet.topology.versions.internal.Release;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
+import io.nonet.topology.versions.internal.Release;
 import io.nonet.topology.versions.internal.UpgradeRules;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -149,7 +149,8 @@ final class RollingUpgrade {
             call.result(done);
             return;
         }
-        Optional<Duration> took = cluster.readiness().check()
+        Optional<Duration> took = cluster.readiness()
+                .check()
                 .heal(OperationCall.RECOVERY)
                 .map(wait -> cluster.timeline().since(start));
         call.result(done + ", " + OperationCall.readyAgain(took));

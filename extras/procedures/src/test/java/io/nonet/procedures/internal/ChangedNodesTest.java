@@ -1,8 +1,8 @@
 package io.nonet.procedures.internal;
 
-import io.nonet.cluster.internal.TopologyText;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.cluster.internal.TopologyText;
 import io.nonet.topology.Link;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Subnet;

@@ -1,9 +1,9 @@
 package io.nonet.cluster.internal.egress;
 
-import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.topology.Port;
 import io.nonet.topology.Role;

@@ -1,12 +1,12 @@
 package io.nonet.cluster.internal.evidence;
 
-import io.nonet.cluster.internal.Machines;
-import io.nonet.cluster.internal.Provisioner;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.Machines;
+import io.nonet.cluster.internal.Provisioner;
 import io.nonet.observe.Observation.AgentLog;
 import io.nonet.observe.internal.LoggedEvent;
 import io.nonet.topology.Agent;
@@ -75,10 +75,7 @@ public final class AgentLogs {
             }
             // Only a container has logs while it is off.
             return agents.stream()
-                    .filter(any -> provisioner
-                            .place()
-                            .name()
-                            .equals("docker"))
+                    .filter(any -> provisioner.place().name().equals("docker"))
                     .map(agent -> machine.log(Service.valueOf(agent.name()), MOST_LINES))
                     .toList();
         } catch (MachineException | EnvironmentUnusableException e) {

@@ -1,12 +1,5 @@
 package io.nonet.cluster.internal.evidence;
 
-import io.nonet.cluster.internal.Machines;
-import io.nonet.cluster.internal.running.AgentSystems;
-import io.nonet.cluster.internal.Provisioner;
-import io.nonet.cluster.internal.RecordedFault;
-import io.nonet.cluster.internal.Parallel;
-import io.nonet.cluster.internal.ClusterDirectory;
-import io.nonet.cluster.internal.Machine;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -18,6 +11,13 @@ import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.Machines;
+import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.Provisioner;
+import io.nonet.cluster.internal.RecordedFault;
+import io.nonet.cluster.internal.running.AgentSystems;
 import io.nonet.observe.Redaction;
 import io.nonet.observe.RunFolder;
 import io.nonet.observe.Timeline;
@@ -54,12 +54,13 @@ public final class Evidence {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Cluster cluster;
-private final Machines machines;
+    private final Machines machines;
     private final List<String> summary;
     private final Map<String, String> taskFiles;
 
     private Evidence(Cluster cluster, Machines machines, List<String> summary, Map<String, String> taskFiles) {
-        this.cluster = cluster; this.machines = machines;
+        this.cluster = cluster;
+        this.machines = machines;
         this.summary = summary;
         this.taskFiles = taskFiles;
     }
@@ -69,13 +70,13 @@ private final Machines machines;
      *
      * @param known what the caller knows to be amiss, for the start of the summary
      */
-    public static Evidence of(Cluster cluster, ClusterDirectory directory, Machines machines, AgentSystems systems, List<String> known) {
+    public static Evidence of(
+            Cluster cluster, ClusterDirectory directory, Machines machines, AgentSystems systems, List<String> known) {
         Timeline timeline = cluster.timeline();
         List<String> faults = new ArrayList<>(known);
         faults.addAll(RecentFaults.of(timeline.snapshot(), activeFaults(directory), timeline.nanos()));
         ClusterState state = StateReader.read(cluster, systems);
-        Redaction redaction =
-                timeline.redaction().and(directory.secrets());
+        Redaction redaction = timeline.redaction().and(directory.secrets());
         List<Allocation> worst = state.worstFirst().stream()
                 .limit(TaskFolder.MOST_ALLOCATIONS)
                 .map(ClusterState.Scoped::value)
@@ -107,7 +108,8 @@ private final Machines machines;
     }
 
     /** Reads and saves everything. */
-    public static void collect(Cluster cluster, ClusterDirectory directory, Machines machines, AgentSystems systems, RunFolder folder) {
+    public static void collect(
+            Cluster cluster, ClusterDirectory directory, Machines machines, AgentSystems systems, RunFolder folder) {
         of(cluster, directory, machines, systems, List.of()).save(folder);
     }
 

@@ -1,8 +1,5 @@
 package io.nonet.cluster.internal.evidence;
 
-import io.nonet.cluster.internal.running.AgentSystems;
-import io.nonet.cluster.internal.running.AgentSystem;
-import io.nonet.cluster.internal.Parallel;
 import static io.nonet.client.internal.JsonNodes.valuesOf;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -18,8 +15,11 @@ import io.nonet.client.nomad.Evaluation;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.evidence.ClusterState.FailingCheck;
 import io.nonet.cluster.internal.evidence.ClusterState.Scoped;
+import io.nonet.cluster.internal.running.AgentSystem;
+import io.nonet.cluster.internal.running.AgentSystems;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
@@ -45,14 +45,15 @@ final class StateReader {
     private static final int MOST_CHECKED_PER_CLIENT = 30;
 
     private final Cluster cluster;
-private final AgentSystems systems;
+    private final AgentSystems systems;
     private final Queue<String> servers = new ConcurrentLinkedQueue<>();
     private final Queue<FailingCheck> checks = new ConcurrentLinkedQueue<>();
     private final Queue<String> gaps = new ConcurrentLinkedQueue<>();
     private final Map<String, JsonNode> lists = new ConcurrentHashMap<>();
 
     private StateReader(Cluster cluster, AgentSystems systems) {
-        this.cluster = cluster; this.systems = systems;
+        this.cluster = cluster;
+        this.systems = systems;
     }
 
     static ClusterState read(Cluster cluster, AgentSystems systems) {

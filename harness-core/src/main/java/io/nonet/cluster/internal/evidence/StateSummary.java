@@ -1,10 +1,10 @@
 package io.nonet.cluster.internal.evidence;
 
-import io.nonet.cluster.internal.OwnServices;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.Deployment;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.client.nomad.TaskState;
+import io.nonet.cluster.internal.OwnServices;
 import io.nonet.cluster.internal.evidence.ClusterState.Scoped;
 import io.nonet.observe.Redaction;
 import io.nonet.support.internal.VisibleText;

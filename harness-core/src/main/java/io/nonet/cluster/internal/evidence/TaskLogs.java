@@ -1,11 +1,11 @@
 package io.nonet.cluster.internal.evidence;
 
-import io.nonet.cluster.internal.Machines;
-import io.nonet.cluster.internal.Parallel;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.Machines;
+import io.nonet.cluster.internal.Parallel;
 import io.nonet.observe.Redaction;
 import io.nonet.support.internal.VisibleText;
 import io.nonet.topology.NodeSpec;

@@ -1,25 +1,25 @@
 package io.nonet.cluster.internal.launch;
 
-import io.nonet.cluster.internal.Listening;
-import io.nonet.cluster.internal.running.AgentSystem;
-import io.nonet.cluster.internal.Parallel;
-import io.nonet.cluster.internal.Waiting;
-import io.nonet.cluster.internal.running.ClusterVault;
-import io.nonet.cluster.internal.Machine;
-import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.client.ClientException;
+import io.nonet.client.vault.VaultClient;
+import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NoAgreedLeaderException;
 import io.nonet.cluster.NotReadyException;
 import io.nonet.cluster.Service;
-import io.nonet.cluster.MachineException;
-import io.nonet.topology.profiles.internal.AgentProfiles;
-import io.nonet.client.ClientException;
-import io.nonet.client.vault.VaultClient;
+import io.nonet.cluster.internal.Listening;
+import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.Waiting;
+import io.nonet.cluster.internal.running.AgentSystem;
+import io.nonet.cluster.internal.running.ClusterVault;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.observe.Observation;
 import io.nonet.topology.Agent;
 import io.nonet.topology.ConfigurationFile;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import io.nonet.topology.internal.VaultAccess;
+import io.nonet.topology.profiles.internal.AgentProfiles;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -145,7 +145,8 @@ public final class Boot {
             throw new NotReadyException(
                     cluster.name(),
                     within,
-                    List.of("Vault: " + problem.get() + ". " + cluster.machines().ofVault().endOfLog(Service.VAULT)));
+                    List.of("Vault: " + problem.get() + ". "
+                            + cluster.machines().ofVault().endOfLog(Service.VAULT)));
         }
     }
 
@@ -182,7 +183,8 @@ public final class Boot {
                             + (cluster.machines().of(node).isUp() ? "up" : "down"))
                     .toList());
             nodes.stream()
-                    .filter(node -> !answers(node) && cluster.machines().of(node).isUp())
+                    .filter(node ->
+                            !answers(node) && cluster.machines().of(node).isUp())
                     .filter(node -> !userFiles(node, firstSilent(node)).isEmpty())
                     .findFirst()
                     .ifPresent(node -> silent.add(node.name() + ": it has " + userFiles(node, firstSilent(node)) + ". "

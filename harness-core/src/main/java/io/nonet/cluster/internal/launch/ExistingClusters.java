@@ -1,28 +1,28 @@
 package io.nonet.cluster.internal.launch;
 
-import io.nonet.cluster.internal.ClusterDifferences;
-import io.nonet.cluster.internal.Provisioner;
-import io.nonet.cluster.internal.RecordedFault;
-import io.nonet.cluster.internal.Parallel;
-import io.nonet.cluster.internal.Capability;
-import io.nonet.cluster.internal.Place;
-import io.nonet.cluster.internal.Access;
-import io.nonet.cluster.internal.ProvisionedCluster;
-import io.nonet.cluster.internal.ClusterDirectory;
-import io.nonet.cluster.internal.Project;
-import io.nonet.cluster.internal.Machine;
-import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.cluster.EnvironmentUnusableException;
 import static java.util.Objects.requireNonNull;
 
+import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.internal.Access;
+import io.nonet.cluster.internal.Capability;
+import io.nonet.cluster.internal.ClusterDifferences;
+import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.Place;
+import io.nonet.cluster.internal.Project;
+import io.nonet.cluster.internal.ProvisionedCluster;
+import io.nonet.cluster.internal.Provisioner;
+import io.nonet.cluster.internal.RecordedFault;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Timeline;
 import io.nonet.topology.Topology;
 import io.nonet.topology.config.internal.MachineFiles;
 import io.nonet.topology.internal.Addresses;
-import io.nonet.topology.profiles.internal.AgentProfiles;
-import io.nonet.topology.pki.internal.SecretsIssuer;
 import io.nonet.topology.pki.internal.ClusterSecrets;
+import io.nonet.topology.pki.internal.SecretsIssuer;
+import io.nonet.topology.profiles.internal.AgentProfiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -44,8 +44,6 @@ public record ExistingClusters(Provisioner provisioner, Clock clock, Path workin
         requireNonNull(provisioner, "provisioner");
         requireNonNull(clock, "clock");
         requireNonNull(workingDirectory, "workingDirectory");
-        
-        
     }
 
     /** Lets a cluster that this process has launched stay after this process has ended. */

@@ -1,7 +1,8 @@
 package io.nonet.cluster.internal.launch;
 
-import java.time.Duration;
 import io.nonet.topology.Topology;
+import java.time.Duration;
+
 /**
  * What to launch, and for whom.
  *
@@ -9,15 +10,17 @@ import io.nonet.topology.Topology;
  * @param limit the time from the start of the first machine until the cluster must be ready
  */
 public record LaunchRequest(Topology topology, Purpose purpose, Duration lifetime, Duration limit) {
-/** Decides the cluster's name, and how long it stays. */
-public enum Purpose {
-/** It stays when this process ends, as that of {@code nonet up}. If another project has the default name, it gets a suffix. */
-KEPT,
-/** It has the topology's name, and ends with this process. */
-ONE_COMMAND,
-/** It gets a name that nobody else has, and ends with this process. */
-TEST
-}
+    /** Decides the cluster's name, and how long it stays. */
+    public enum Purpose {
+        /** It stays when this process ends, as that of {@code nonet up}. If another project has the default name, it gets a suffix. */
+        KEPT,
+        /** It has the topology's name, and ends with this process. */
+        ONE_COMMAND,
+        /** It gets a name that nobody else has, and ends with this process. */
+        TEST
+    }
 
-boolean stays() { return purpose == Purpose.KEPT; }
+    boolean stays() {
+        return purpose == Purpose.KEPT;
+    }
 }

@@ -1,20 +1,20 @@
 package io.nonet.cluster.internal.launch;
 
-import io.nonet.cluster.internal.running.AgentSystems;
-import io.nonet.cluster.internal.running.AgentReports;
-import io.nonet.cluster.internal.running.AgentSystem;
-import io.nonet.cluster.internal.Parallel;
-import io.nonet.cluster.MachineException;
-import io.nonet.cluster.Cluster;
-import io.nonet.topology.profiles.internal.AgentProfiles;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.internal.GoDuration;
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.MachineException;
+import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.running.AgentReports;
+import io.nonet.cluster.internal.running.AgentSystem;
+import io.nonet.cluster.internal.running.AgentSystems;
 import io.nonet.observe.Observation.Step;
 import io.nonet.topology.NodeSpec;
-import io.nonet.topology.versions.internal.Release;
 import io.nonet.topology.Topology;
 import io.nonet.topology.internal.EffectiveSettings;
 import io.nonet.topology.internal.ReportedSettings;
+import io.nonet.topology.profiles.internal.AgentProfiles;
+import io.nonet.topology.versions.internal.Release;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -37,9 +37,7 @@ final class SettingsCheck {
         for (AgentSystem system : systems.all()) {
             Map<NodeSpec, JsonNode> reports = Parallel.byItem(
                     system.agents(),
-                    node -> agentReports
-                            .settings(system.agent(), List.of(node))
-                            .get(0));
+                    node -> agentReports.settings(system.agent(), List.of(node)).get(0));
             Set<String> unreported = new TreeSet<>();
             List<String> warnings = new ArrayList<>();
             reports.forEach((node, report) -> {

@@ -1,58 +1,62 @@
 package io.nonet.cluster.internal.operation;
 
-import io.nonet.cluster.internal.Words;
-import java.util.function.Supplier;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.Optional;
-import java.util.List;
-import java.time.Duration;
-import io.nonet.topology.TopologyException;
-import io.nonet.topology.NodeSpec;
-import io.nonet.observe.internal.Repair;
-import io.nonet.observe.ObservationListener;
-import io.nonet.observe.Observation.StepStage;
-import io.nonet.observe.Observation.Step;
 import static java.util.Objects.requireNonNull;
+
+import io.nonet.cluster.internal.Words;
 import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.observe.Observation.Step;
+import io.nonet.observe.Observation.StepStage;
+import io.nonet.observe.ObservationListener;
+import io.nonet.observe.internal.Repair;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.TopologyException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+
 /** One call of an operator, as a procedure sees it: how it was asked for, and who is told of its steps. */
 public interface OperationCall {
 
-/**
- * For a cluster to become ready after its faults are healed. A server that was cut off gets its vote back after 10 s of good health.
- * Gossip contacts lost members every 30 s. A server that returns late needs both once more.
- */
-Duration RECOVERY = Duration.ofMinutes(3);
+    /**
+     * For a cluster to become ready after its faults are healed. A server that was cut off gets its vote back after 10 s of good health.
+     * Gossip contacts lost members every 30 s. A server that returns late needs both once more.
+     */
+    Duration RECOVERY = Duration.ofMinutes(3);
 
-RunningCluster cluster();
+    RunningCluster cluster();
 
-/** Whether to go on where Nonet would refuse. */
-boolean isForced();
+    /** Whether to go on where Nonet would refuse. */
+    boolean isForced();
 
-/** Whether to wait for leaders after a change. */
-boolean waits();
+    /** Whether to wait for leaders after a change. */
+    boolean waits();
 
-/** Whether the image of another version may be built. */
-boolean mayBuild();
+    /** Whether the image of another version may be built. */
+    boolean mayBuild();
 
-/** Tells what was done. */
-void result(String line);
+    /** Tells what was done. */
+    void result(String line);
 
-/** Tells of a step that begins. */
-void step(String description);
+    /** Tells of a step that begins. */
+    void step(String description);
 
-void note(String line);
+    void note(String line);
 
-/** Runs work that the end of the process must not leave half done. */
-void indivisibly(Runnable work);
+    /** Runs work that the end of the process must not leave half done. */
+    void indivisibly(Runnable work);
 
-/** Runs a change of these nodes, and lets the active faults follow it. */
-void following(List<NodeSpec> nodes, Runnable change);
+    /** Runs a change of these nodes, and lets the active faults follow it. */
+    void following(List<NodeSpec> nodes, Runnable change);
 
-/** Waits until the cluster is ready, or as close to that as its faults and its machines that are off allow. */
-void awaitAsReadyAsPossible();
+    /** Waits until the cluster is ready, or as close to that as its faults and its machines that are off allow. */
+    void awaitAsReadyAsPossible();
 
-/** @param took empty if Nonet had to help */
-static String readyAgain(Optional<Duration> took) { return "ready again after " + took.map(Words::seconds).orElse("help by Nonet"); }
+    /** @param took empty if Nonet had to help */
+    static String readyAgain(Optional<Duration> took) {
+        return "ready again after " + took.map(Words::seconds).orElse("help by Nonet");
+    }
 
     /** All if there are no words. */
     default List<NodeSpec> nodesOrAll(List<String> words) {

@@ -1,15 +1,15 @@
 package io.nonet.cluster.internal.reset;
 
-import io.nonet.cluster.internal.running.Exposures;
-import io.nonet.cluster.internal.Parallel;
-import io.nonet.cluster.internal.OwnServices;
-import io.nonet.cluster.Cluster;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.consul.AgentServices;
 import io.nonet.client.consul.CatalogNode;
 import io.nonet.client.consul.CatalogService;
 import io.nonet.client.consul.ConsulClient;
 import io.nonet.client.consul.HealthCheck;
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.OwnServices;
+import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.running.Exposures;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.internal.VaultServer;
 import java.util.ArrayList;
@@ -107,9 +107,7 @@ public record ConsulReset(Cluster cluster, Exposures exposures, Map<String, Set<
                 .send()
                 .mapOf(JsonNode.class)
                 .forEach((id, service) -> {
-                    if (!OwnServices.NAMES.contains(
-                                    service.path("Service").asText())
-                            && !stays(node.name(), id)) {
+                    if (!OwnServices.NAMES.contains(service.path("Service").asText()) && !stays(node.name(), id)) {
                         found.add("Consul's service " + id + " on " + node.name());
                         deregister(node, id);
                     }

@@ -1,10 +1,5 @@
 package io.nonet.cluster.internal.reset;
 
-import io.nonet.cluster.internal.running.AgentSystems;
-import io.nonet.cluster.internal.Workarounds;
-import io.nonet.cluster.internal.Parallel;
-import io.nonet.cluster.internal.ClusterDirectory;
-import io.nonet.cluster.Cluster;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.Deployment;
 import io.nonet.client.nomad.Evaluation;
@@ -14,6 +9,11 @@ import io.nonet.client.nomad.Namespaces;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.client.nomad.VariableStub;
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.Workarounds;
+import io.nonet.cluster.internal.running.AgentSystems;
 import io.nonet.topology.Topology;
 import io.nonet.topology.versions.internal.VersionFacts;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.nonet.cluster.internal.reset;
 
+import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.internal.Parallel;
-import io.nonet.cluster.Cluster;
 import io.nonet.topology.HostVolume;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package io.nonet.cluster.internal.running;
 
-import io.nonet.cluster.internal.Machines;
-import io.nonet.cluster.internal.ClusterDirectory;
-import io.nonet.cluster.internal.BrowserCertificate;
-import io.nonet.cluster.Endpoint;
-import io.nonet.cluster.Cluster;
 import static java.util.Objects.requireNonNull;
 
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Endpoint;
+import io.nonet.cluster.internal.BrowserCertificate;
+import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.pki.internal.Pkcs12;
@@ -28,122 +28,115 @@ public final class AgentEndpoint implements Endpoint {
     private static final String STORE_PASSWORD = "changeit";
 
     private final Cluster cluster;
-private final ClusterDirectory directory;
-private final ClusterCredentials credentials;
-private final DnsEndpoints dns;
+    private final ClusterDirectory directory;
+    private final ClusterCredentials credentials;
+    private final DnsEndpoints dns;
     private final NodeSpec node;
     private final Agent agent;
     private final URI uri;
 
-    AgentEndpoint(Cluster cluster, ClusterDirectory directory, Machines machines, ClusterCredentials credentials, DnsEndpoints dns, NodeSpec node, Agent agent) {
-        this.cluster = cluster; this.directory = directory; this.credentials = credentials; this.dns = dns;
+    AgentEndpoint(
+            Cluster cluster,
+            ClusterDirectory directory,
+            Machines machines,
+            ClusterCredentials credentials,
+            DnsEndpoints dns,
+            NodeSpec node,
+            Agent agent) {
+        this.cluster = cluster;
+        this.directory = directory;
+        this.credentials = credentials;
+        this.dns = dns;
         this.node = node;
         this.agent = agent;
         this.uri = machines.of(node).url(agent);
     }
 
-
-@Override
-public NodeSpec node() {
+    @Override
+    public NodeSpec node() {
         return node;
     }
 
-
-@Override
-public Agent agent() {
+    @Override
+    public Agent agent() {
         return agent;
     }
 
-
-@Override
-public URI uri() {
+    @Override
+    public URI uri() {
         return uri;
     }
 
-
-@Override
-public String host() {
+    @Override
+    public String host() {
         return requireNonNull(uri.getHost());
     }
 
-
-@Override
-public int port() {
+    @Override
+    public int port() {
         return uri.getPort();
     }
 
-
-@Override
-public InetSocketAddress dns() {
+    @Override
+    public InetSocketAddress dns() {
         if (agent != Agent.CONSUL) {
             throw new IllegalStateException(this + " has no DNS; use cluster.consulEndpoint");
         }
         return dns.of(node);
     }
 
-
-@Override
-public Optional<String> token() {
+    @Override
+    public Optional<String> token() {
         return credentials.operatorToken(agent);
     }
 
-
-@Override
-public SSLContext sslContext() {
+    @Override
+    public SSLContext sslContext() {
         return credentials.tls().sslContext();
     }
 
-
-@Override
-public X509KeyManager keyManager() {
+    @Override
+    public X509KeyManager keyManager() {
         return credentials.tls().keyManager();
     }
 
-
-@Override
-public X509TrustManager trustManager() {
+    @Override
+    public X509TrustManager trustManager() {
         return credentials.tls().trustManager();
     }
 
-
-@Override
-public Path caFile() {
+    @Override
+    public Path caFile() {
         return directory.ca();
     }
 
-
-@Override
-public Path certificateFile() {
+    @Override
+    public Path certificateFile() {
         return directory.certificate();
     }
 
-
-@Override
-public Path keyFile() {
+    @Override
+    public Path keyFile() {
         return directory.key();
     }
 
-
-@Override
-public Path keyStore() {
+    @Override
+    public Path keyStore() {
         return write(
                 directory.keyStore(),
-                BrowserCertificate.of(
-                                cluster.name(), directory.read(), STORE_PASSWORD)
+                BrowserCertificate.of(cluster.name(), directory.read(), STORE_PASSWORD)
                         .file());
     }
 
-
-@Override
-public Path trustStore() {
+    @Override
+    public Path trustStore() {
         return write(
                 directory.trustStore(),
                 Pkcs12.trusting(directory.read().caCertificatePem(), STORE_PASSWORD.toCharArray()));
     }
 
-
-@Override
-public String storePassword() {
+    @Override
+    public String storePassword() {
         return STORE_PASSWORD;
     }
 
@@ -154,9 +147,8 @@ public String storePassword() {
         return file;
     }
 
-
-@Override
-public Map<String, String> springProperties() {
+    @Override
+    public Map<String, String> springProperties() {
         if (agent != Agent.CONSUL) {
             throw new IllegalStateException("Spring Cloud Consul cannot call " + this + "; use cluster.consulEndpoint");
         }

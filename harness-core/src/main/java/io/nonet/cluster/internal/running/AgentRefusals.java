@@ -1,7 +1,8 @@
 package io.nonet.cluster.internal.running;
 
-import java.util.List;
 import io.nonet.client.ApiException;
+import java.util.List;
+
 /** Tells an agent's refusal of a call, by its ACLs or its limits, from other failures. */
 final class AgentRefusals {
     private AgentRefusals() {}

@@ -1,17 +1,17 @@
 package io.nonet.cluster.internal.running;
 
-import io.nonet.cluster.internal.Machines;
-import io.nonet.cluster.internal.TimeoutRetry;
-import io.nonet.cluster.internal.Parallel;
-import io.nonet.cluster.internal.AgentTimers;
-import io.nonet.cluster.internal.ClusterDirectory;
-import io.nonet.cluster.Service;
-import io.nonet.cluster.MachineException;
-import io.nonet.cluster.Cluster;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.nonet.client.ClientException;
 import io.nonet.client.HttpApi;
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.MachineException;
+import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.AgentTimers;
+import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.Machines;
+import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.TimeoutRetry;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import java.util.List;
@@ -27,11 +27,11 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class AgentReports {
     private final Cluster cluster;
-private final ClusterDirectory directory;
-private final Machines machines;
-private final KnownOutages outages;
-private final ClusterCredentials credentials;
-private final ClusterClients clusterClients;
+    private final ClusterDirectory directory;
+    private final Machines machines;
+    private final KnownOutages outages;
+    private final ClusterCredentials credentials;
+    private final ClusterClients clusterClients;
     private final Map<Question, JsonNode> answers = new ConcurrentHashMap<>();
 
     /** Kept for their connections. */
@@ -39,8 +39,19 @@ private final ClusterClients clusterClients;
 
     private record Question(Agent agent, NodeSpec node, String path) {}
 
-    AgentReports(Cluster cluster, ClusterDirectory directory, Machines machines, KnownOutages outages, ClusterCredentials credentials, ClusterClients clusterClients) {
-        this.cluster = cluster; this.directory = directory; this.machines = machines; this.outages = outages; this.credentials = credentials; this.clusterClients = clusterClients;
+    AgentReports(
+            Cluster cluster,
+            ClusterDirectory directory,
+            Machines machines,
+            KnownOutages outages,
+            ClusterCredentials credentials,
+            ClusterClients clusterClients) {
+        this.cluster = cluster;
+        this.directory = directory;
+        this.machines = machines;
+        this.outages = outages;
+        this.credentials = credentials;
+        this.clusterClients = clusterClients;
     }
 
     AgentTimers timers(Agent agent, List<NodeSpec> nodes) {
@@ -70,9 +81,7 @@ private final ClusterClients clusterClients;
     private HttpApi api(Agent agent, String node) {
         return apis.computeIfAbsent(
                         List.of(agent, node),
-                        key -> HttpApi.atFirstOf(
-                                () -> clusterClients.addresses(node, agent),
-                                credentials.tls()))
+                        key -> HttpApi.atFirstOf(() -> clusterClients.addresses(node, agent), credentials.tls()))
                 .withHeader(
                         "X-" + agent.title() + "-Token",
                         credentials.operatorToken(agent).orElse(""))
@@ -87,14 +96,12 @@ private final ClusterClients clusterClients;
 
     /** One missing node if none has ever answered. Silent agents get more time only while there is no answer at all. */
     private List<JsonNode> answers(Agent agent, List<NodeSpec> nodes, String path) {
-        List<Question> questions = nodes.stream()
-                .map(node -> new Question(agent, node, path))
-                .toList();
+        List<Question> questions =
+                nodes.stream().map(node -> new Question(agent, node, path)).toList();
         boolean hasFaults = !directory.activeFaults().isEmpty();
         Parallel.forEach(questions, question -> {
             if (!hasFaults
-                    || !(answers.containsKey(question)
-                            || outages.isExplained(question.node(), Service.of(agent)))) {
+                    || !(answers.containsKey(question) || outages.isExplained(question.node(), Service.of(agent)))) {
                 ask(agent, question, questions);
             }
         });

@@ -1,12 +1,5 @@
 package io.nonet.cluster.internal.running;
 
-import io.nonet.cluster.internal.Machines;
-import io.nonet.cluster.internal.ClusterDirectory;
-import io.nonet.cluster.internal.OwnServices;
-import io.nonet.cluster.internal.Machine;
-import io.nonet.cluster.NotReadyException;
-import io.nonet.cluster.Service;
-import io.nonet.cluster.Cluster;
 import static java.util.stream.Collectors.toSet;
 
 import io.nonet.client.ClientException;
@@ -14,6 +7,13 @@ import io.nonet.client.RaftStatistics;
 import io.nonet.client.consul.Consistency;
 import io.nonet.client.consul.ConsulClient;
 import io.nonet.client.consul.HealthCheck;
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.NotReadyException;
+import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.Machines;
+import io.nonet.cluster.internal.OwnServices;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
@@ -29,7 +29,18 @@ import java.util.function.Supplier;
  *
  * @param limit the time for the agent to answer, and then for the node's checks to pass; a slow host and slower timers get longer
  */
-public record AgentRestart(Cluster cluster, ClusterDirectory directory, Machines machines, KnownOutages outages, ClusterCredentials credentials, AgentReports reports, AgentSystems systems, Procedure procedure, NodeSpec node, Agent agent, Duration limit) {
+public record AgentRestart(
+        Cluster cluster,
+        ClusterDirectory directory,
+        Machines machines,
+        KnownOutages outages,
+        ClusterCredentials credentials,
+        AgentReports reports,
+        AgentSystems systems,
+        Procedure procedure,
+        NodeSpec node,
+        Agent agent,
+        Duration limit) {
     /** A server may convert its data first. Then it reads its Raft log again and waits for the leader. */
     public static final Duration START_LIMIT = Duration.ofMinutes(1);
 
@@ -70,7 +81,9 @@ public record AgentRestart(Cluster cluster, ClusterDirectory directory, Machines
         Machine machine = machines.of(node);
         // The user's own files may give a server an empty folder. The caller then looks at what becomes of that.
         long applied = catchesUp && !credentials.hasVerbatimFiles()
-                ? report().flatMap(AgentStatus::raft).map(RaftStatistics::appliedIndex).orElse(0L)
+                ? report().flatMap(AgentStatus::raft)
+                        .map(RaftStatistics::appliedIndex)
+                        .orElse(0L)
                 : 0;
         // Consul goes on running the checks while Nomad restarts.
         Set<String> passed = catchesUp && agent == Agent.CONSUL ? passingChecks() : Set.of();

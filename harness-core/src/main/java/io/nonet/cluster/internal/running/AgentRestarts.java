@@ -1,24 +1,44 @@
 package io.nonet.cluster.internal.running;
 
-import io.nonet.cluster.internal.Machines;
+import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.Machines;
+import io.nonet.observe.internal.Repair;
 import io.nonet.topology.NodeSpec;
 import java.util.List;
-import io.nonet.observe.internal.Repair;
-import io.nonet.cluster.Cluster;
+
 /** Restarts single agents, within the rules of {@link Operations}. */
 public final class AgentRestarts {
     private final Cluster cluster;
-private final ClusterDirectory directory;
-private final Machines machines;
-private final KnownOutages outages;
-private final ClusterCredentials credentials;
-private final AgentReports reports;
-private final AgentSystems systems;
-private final Procedure procedure;
-private final Operations operations;
+    private final ClusterDirectory directory;
+    private final Machines machines;
+    private final KnownOutages outages;
+    private final ClusterCredentials credentials;
+    private final AgentReports reports;
+    private final AgentSystems systems;
+    private final Procedure procedure;
+    private final Operations operations;
 
-    AgentRestarts(Cluster cluster, ClusterDirectory directory, Machines machines, KnownOutages outages, ClusterCredentials credentials, AgentReports reports, AgentSystems systems, Procedure procedure, Operations operations) { this.cluster = cluster; this.directory = directory; this.machines = machines; this.outages = outages; this.credentials = credentials; this.reports = reports; this.systems = systems; this.procedure = procedure; this.operations = operations; }
+    AgentRestarts(
+            Cluster cluster,
+            ClusterDirectory directory,
+            Machines machines,
+            KnownOutages outages,
+            ClusterCredentials credentials,
+            AgentReports reports,
+            AgentSystems systems,
+            Procedure procedure,
+            Operations operations) {
+        this.cluster = cluster;
+        this.directory = directory;
+        this.machines = machines;
+        this.outages = outages;
+        this.credentials = credentials;
+        this.reports = reports;
+        this.systems = systems;
+        this.procedure = procedure;
+        this.operations = operations;
+    }
 
     /**
      * Restarts the agent of a node, as a step of the run. Returns once it answers; while there is a leader, also once a server has applied
@@ -47,7 +67,19 @@ private final Operations operations;
 
     /** Restarts an agent without the usual checks, for a step that must be taken whatever it costs, such as one that undoes another. */
     public void restartAnyway(AgentSystem system, NodeSpec node) {
-        AgentRestart restart = new AgentRestart(cluster, directory, machines, outages, credentials, reports, systems, procedure, node, system.agent(), AgentRestart.START_LIMIT);
-        cluster.shell(node).asCommand("sv restart /etc/service/" + system.agent().label(), restart::run);
+        AgentRestart restart = new AgentRestart(
+                cluster,
+                directory,
+                machines,
+                outages,
+                credentials,
+                reports,
+                systems,
+                procedure,
+                node,
+                system.agent(),
+                AgentRestart.START_LIMIT);
+        cluster.shell(node)
+                .asCommand("sv restart /etc/service/" + system.agent().label(), restart::run);
     }
 }

@@ -1,17 +1,5 @@
 package io.nonet.cluster.internal.running;
 
-import io.nonet.cluster.internal.Machines;
-import io.nonet.cluster.internal.RecordedFault;
-import io.nonet.cluster.internal.TimeoutRetry;
-import io.nonet.cluster.internal.Parallel;
-import io.nonet.cluster.internal.AgentTimers;
-import io.nonet.cluster.internal.Waiting;
-import io.nonet.cluster.internal.ClusterDirectory;
-import io.nonet.cluster.internal.Machine;
-import io.nonet.cluster.NoAgreedLeaderException;
-import io.nonet.cluster.Service;
-import io.nonet.cluster.MachineException;
-import io.nonet.cluster.Cluster;
 import io.nonet.client.ApiException;
 import io.nonet.client.AutopilotHealth;
 import io.nonet.client.ClientException;
@@ -20,6 +8,18 @@ import io.nonet.client.MemberStatus;
 import io.nonet.client.RaftConfiguration;
 import io.nonet.client.RaftStatistics;
 import io.nonet.client.ServerHealth;
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.MachineException;
+import io.nonet.cluster.NoAgreedLeaderException;
+import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.AgentTimers;
+import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.Machines;
+import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.RecordedFault;
+import io.nonet.cluster.internal.TimeoutRetry;
+import io.nonet.cluster.internal.Waiting;
 import io.nonet.observe.ClusterSystem;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Link;
@@ -48,19 +48,38 @@ public class AgentSystem {
     private static final Duration CALL_LIMIT = Duration.ofSeconds(10);
 
     private final Cluster cluster;
-private final ClusterDirectory directory;
-private final Machines machines;
-private final KnownOutages outages;
-private final ClusterCredentials credentials;
-private final AgentReports reports;
+    private final ClusterDirectory directory;
+    private final Machines machines;
+    private final KnownOutages outages;
+    private final ClusterCredentials credentials;
+    private final AgentReports reports;
     private final Agent agent;
     private final AgentControl control;
     private final SeenLeaders seenLeaders;
-private final BiPredicate<String, NodeSpec> isOutOfReach;
+    private final BiPredicate<String, NodeSpec> isOutOfReach;
 
-AgentSystem(Cluster cluster, ClusterDirectory directory, Machines machines, KnownOutages outages, ClusterCredentials credentials, AgentReports reports, Agent agent, AgentControl control, SeenLeaders seenLeaders, BiPredicate<String, NodeSpec> isOutOfReach) {
-this.cluster = cluster; this.directory = directory; this.machines = machines; this.outages = outages; this.credentials = credentials; this.reports = reports; this.agent = agent; this.control = control; this.seenLeaders = seenLeaders; this.isOutOfReach = isOutOfReach;
-}
+    AgentSystem(
+            Cluster cluster,
+            ClusterDirectory directory,
+            Machines machines,
+            KnownOutages outages,
+            ClusterCredentials credentials,
+            AgentReports reports,
+            Agent agent,
+            AgentControl control,
+            SeenLeaders seenLeaders,
+            BiPredicate<String, NodeSpec> isOutOfReach) {
+        this.cluster = cluster;
+        this.directory = directory;
+        this.machines = machines;
+        this.outages = outages;
+        this.credentials = credentials;
+        this.reports = reports;
+        this.agent = agent;
+        this.control = control;
+        this.seenLeaders = seenLeaders;
+        this.isOutOfReach = isOutOfReach;
+    }
 
     /**
      * A copy that waits for no agent that is known to be out of reach. In {@link #answers}, {@link #votes} and the search for leaders and
@@ -70,7 +89,8 @@ this.cluster = cluster; this.directory = directory; this.machines = machines; th
      *     of that same node it tells whether the agent is down or frozen
      */
     public AgentSystem skipping(BiPredicate<String, NodeSpec> isOutOfReach) {
-        return new AgentSystem(cluster, directory, machines, outages, credentials, reports, agent, control, seenLeaders, isOutOfReach);
+        return new AgentSystem(
+                cluster, directory, machines, outages, credentials, reports, agent, control, seenLeaders, isOutOfReach);
     }
 
     /** Returns the nodes that are not {@linkplain #skipping skipped} for a caller. */
@@ -86,8 +106,7 @@ this.cluster = cluster; this.directory = directory; this.machines = machines; th
 
     /** Whether a member counts as there. After a graceful restart, gossip may show one as leaving for ever, which harms nobody. */
     boolean counts(Member member) {
-        return member.isAlive()
-                || (credentials.hasVerbatimFiles() && member.status() == MemberStatus.LEAVING);
+        return member.isAlive() || (credentials.hasVerbatimFiles() && member.status() == MemberStatus.LEAVING);
     }
 
     /** Whether the user's files decide what its agents tell Nonet. */
@@ -321,8 +340,7 @@ this.cluster = cluster; this.directory = directory; this.machines = machines; th
     private boolean cannotNameTheLeader(NodeSpec node) {
         return outages.isExplained(node, service())
                 || (!node.is(agent.servers())
-                        && servers().stream()
-                                .anyMatch(server -> outages.isExplained(node.name(), server, service())));
+                        && servers().stream().anyMatch(server -> outages.isExplained(node.name(), server, service())));
     }
 
     /** @param words the leader's name according to a node; if there is none, the reason */
@@ -351,7 +369,9 @@ this.cluster = cluster; this.directory = directory; this.machines = machines; th
     }
 
     /** The time limit for data that the agent on a node has in memory; longer on a slow host. */
-public Duration shortLimit(NodeSpec node) { return machines.shortLimit(node); }
+    public Duration shortLimit(NodeSpec node) {
+        return machines.shortLimit(node);
+    }
 
     /** Returns that time limit for any server, since the machines of a cluster are of one kind. */
     private Duration shortLimit() {

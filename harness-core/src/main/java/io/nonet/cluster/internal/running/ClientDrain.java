@@ -1,15 +1,15 @@
 package io.nonet.cluster.internal.running;
 
-import io.nonet.cluster.internal.NodeNames;
-import io.nonet.cluster.internal.ClusterDirectory;
-import io.nonet.cluster.NotReadyException;
-import io.nonet.cluster.MachineException;
-import io.nonet.cluster.Cluster;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.DrainSpec;
 import io.nonet.client.nomad.Job;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.client.nomad.Nodes;
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.MachineException;
+import io.nonet.cluster.NotReadyException;
+import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.NodeNames;
 import io.nonet.observe.Observation;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;

@@ -1,14 +1,14 @@
 package io.nonet.cluster.internal.running;
 
-import io.nonet.cluster.internal.Machines;
-import io.nonet.cluster.internal.ServerOrder;
-import io.nonet.cluster.internal.ClusterDirectory;
-import io.nonet.cluster.internal.CurrentTopology;
 import io.nonet.client.UnexpectedAnswerException;
 import io.nonet.client.consul.ConsulClient;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.CurrentTopology;
+import io.nonet.cluster.internal.Machines;
+import io.nonet.cluster.internal.ServerOrder;
 import io.nonet.observe.Observation;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
@@ -27,11 +27,11 @@ public final class ClusterClients {
     public static final String ANY_SERVER = "";
 
     private final Cluster cluster;
-private final ClusterDirectory directory;
-private final CurrentTopology currentTopology;
-private final Machines machines;
-private final ClusterCredentials credentials;
-    
+    private final ClusterDirectory directory;
+    private final CurrentTopology currentTopology;
+    private final Machines machines;
+    private final ClusterCredentials credentials;
+
     private final Map<String, ConsulClient> consul = new ConcurrentHashMap<>();
     private final Map<String, NomadClient> nomad = new ConcurrentHashMap<>();
     private final Set<List<String>> warnedOfFields = ConcurrentHashMap.newKeySet();
@@ -40,9 +40,17 @@ private final ClusterCredentials credentials;
 
     private record IncompleteAnswer(long nanos, UnexpectedAnswerException failure) {}
 
-    public ClusterClients(Cluster cluster, ClusterDirectory directory, CurrentTopology currentTopology, Machines machines, ClusterCredentials credentials) {
-        this.cluster = cluster; this.directory = directory; this.currentTopology = currentTopology; this.machines = machines; this.credentials = credentials;
-        
+    public ClusterClients(
+            Cluster cluster,
+            ClusterDirectory directory,
+            CurrentTopology currentTopology,
+            Machines machines,
+            ClusterCredentials credentials) {
+        this.cluster = cluster;
+        this.directory = directory;
+        this.currentTopology = currentTopology;
+        this.machines = machines;
+        this.credentials = credentials;
     }
 
     public ConsulClient consul(String node) {
@@ -81,11 +89,7 @@ private final ClusterCredentials credentials;
                 .toList();
         return existing.isEmpty()
                 ? servers
-                : new ServerOrder(
-                                existing,
-                                Service.of(agent),
-                                directory.readFaults())
-                        .bestFirst(avoided);
+                : new ServerOrder(existing, Service.of(agent), directory.readFaults()).bestFirst(avoided);
     }
 
     public List<URI> addresses(String node, Agent agent) {

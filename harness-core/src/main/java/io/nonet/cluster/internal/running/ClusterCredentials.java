@@ -1,15 +1,15 @@
 package io.nonet.cluster.internal.running;
 
-import io.nonet.cluster.internal.Access;
-import io.nonet.cluster.internal.ClusterDirectory;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.client.MutualTls;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.Access;
+import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.topology.Agent;
+import io.nonet.topology.internal.AgentSecurity;
 import io.nonet.topology.internal.Components;
 import io.nonet.topology.internal.TokenNames;
-import io.nonet.topology.internal.AgentSecurity;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

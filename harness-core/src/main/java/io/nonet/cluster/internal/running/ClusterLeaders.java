@@ -1,11 +1,11 @@
 package io.nonet.cluster.internal.running;
 
-import io.nonet.cluster.internal.Machines;
-import io.nonet.cluster.NotReadyException;
-import io.nonet.cluster.Leaders;
-import io.nonet.cluster.Cluster;
 import static java.util.Objects.requireNonNull;
 
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Leaders;
+import io.nonet.cluster.NotReadyException;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.observe.Timeline;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
@@ -24,73 +24,66 @@ public final class ClusterLeaders implements Leaders {
     private static final int LOG_LINES = 10_000;
 
     private final Cluster cluster;
-private final Machines machines;
-private final AgentSystems systems;
-private final Quorums quorums;
+    private final Machines machines;
+    private final AgentSystems systems;
+    private final Quorums quorums;
     private final Procedure procedure;
 
     ClusterLeaders(Cluster cluster, Machines machines, AgentSystems systems, Quorums quorums, Procedure procedure) {
-        this.cluster = cluster; this.machines = machines; this.systems = systems; this.quorums = quorums;
+        this.cluster = cluster;
+        this.machines = machines;
+        this.systems = systems;
+        this.quorums = quorums;
         this.procedure = procedure;
     }
 
-
-@Override
-public NodeSpec consul() {
+    @Override
+    public NodeSpec consul() {
         return systems.consul().leader();
     }
 
-
-@Override
-public NodeSpec consul(List<NodeSpec> servers) {
+    @Override
+    public NodeSpec consul(List<NodeSpec> servers) {
         return systems.consul().leader(servers);
     }
 
-
-@Override
-public NodeSpec nomad() {
+    @Override
+    public NodeSpec nomad() {
         return systems.nomad().leader();
     }
 
-
-@Override
-public NodeSpec nomad(List<NodeSpec> servers) {
+    @Override
+    public NodeSpec nomad(List<NodeSpec> servers) {
         return systems.nomad().leader(servers);
     }
 
-
-@Override
-public NodeSpec consulOfMost() {
+    @Override
+    public NodeSpec consulOfMost() {
         return systems.consul().majorityLeader();
     }
 
-
-@Override
-public NodeSpec nomadOfMost() {
+    @Override
+    public NodeSpec nomadOfMost() {
         return systems.nomad().majorityLeader();
     }
 
-
-@Override
-public NodeSpec awaitConsulOtherThan(NodeSpec old) {
+    @Override
+    public NodeSpec awaitConsulOtherThan(NodeSpec old) {
         return awaitOther(systems.consul(), old, procedure::usualLimit);
     }
 
-
-@Override
-public NodeSpec awaitConsulOtherThan(NodeSpec old, Duration limit) {
+    @Override
+    public NodeSpec awaitConsulOtherThan(NodeSpec old, Duration limit) {
         return awaitOther(systems.consul(), old, () -> limit);
     }
 
-
-@Override
-public NodeSpec awaitNomadOtherThan(NodeSpec old) {
+    @Override
+    public NodeSpec awaitNomadOtherThan(NodeSpec old) {
         return awaitOther(systems.nomad(), old, procedure::usualLimit);
     }
 
-
-@Override
-public NodeSpec awaitNomadOtherThan(NodeSpec old, Duration limit) {
+    @Override
+    public NodeSpec awaitNomadOtherThan(NodeSpec old, Duration limit) {
         return awaitOther(systems.nomad(), old, () -> limit);
     }
 
@@ -132,8 +125,7 @@ public NodeSpec awaitNomadOtherThan(NodeSpec old, Duration limit) {
             throw new IllegalArgumentException(
                     node.name() + " is no " + name + " server, so it has never led " + name + advice);
         }
-        if (!systems.wasSeenLeading(system.agent(), node)
-                && !hasLedByItsLog(system, node)) {
+        if (!systems.wasSeenLeading(system.agent(), node) && !hasLedByItsLog(system, node)) {
             throw new IllegalArgumentException(node.name() + " has not led " + name
                     + " during this test, so no election" + " is needed for another leader" + advice);
         }

@@ -1,23 +1,22 @@
 package io.nonet.cluster.internal.running;
 
-import io.nonet.cluster.internal.Machines;
-import io.nonet.cluster.internal.TimeoutRetry;
-import io.nonet.cluster.internal.WorkloadIdentities;
-import io.nonet.cluster.internal.Waiting;
-import io.nonet.cluster.internal.CurrentTopology;
-import io.nonet.cluster.internal.Machine;
-import io.nonet.cluster.internal.VaultReset;
-import org.jspecify.annotations.Nullable;
-import io.nonet.cluster.Service;
-import io.nonet.cluster.MachineException;
-import io.nonet.cluster.Vault;
-import io.nonet.cluster.Cluster;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.ApiException;
 import io.nonet.client.ClientException;
 import io.nonet.client.internal.Json;
 import io.nonet.client.vault.VaultClient;
 import io.nonet.client.vault.VaultClient.State;
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.MachineException;
+import io.nonet.cluster.Service;
+import io.nonet.cluster.Vault;
+import io.nonet.cluster.internal.CurrentTopology;
+import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.Machines;
+import io.nonet.cluster.internal.TimeoutRetry;
+import io.nonet.cluster.internal.VaultReset;
+import io.nonet.cluster.internal.Waiting;
+import io.nonet.cluster.internal.WorkloadIdentities;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.config.internal.MachineFile;
 import io.nonet.topology.internal.NodeFiles;
@@ -30,6 +29,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.awaitility.core.ConditionTimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /** The Vault server of a running cluster: its seal, Nomad's access to it, and its reset. Thread-safe. */
 public final class ClusterVault implements Vault {
@@ -46,43 +46,55 @@ public final class ClusterVault implements Vault {
             """.formatted(VaultAccess.TOKEN_ROLE);
 
     private final Cluster cluster;
-private final CurrentTopology currentTopology;
-private final Machines machines;
-private final KnownOutages outages;
-private final ClusterCredentials credentials;
-private final Procedure procedure;
-private @Nullable VaultClient anonymous;
+    private final CurrentTopology currentTopology;
+    private final Machines machines;
+    private final KnownOutages outages;
+    private final ClusterCredentials credentials;
+    private final Procedure procedure;
+    private @Nullable VaultClient anonymous;
 
-ClusterVault(Cluster cluster, CurrentTopology currentTopology, Machines machines, KnownOutages outages, ClusterCredentials credentials, Procedure procedure) { this.cluster = cluster; this.currentTopology = currentTopology; this.machines = machines; this.outages = outages; this.credentials = credentials; this.procedure = procedure; }
+    ClusterVault(
+            Cluster cluster,
+            CurrentTopology currentTopology,
+            Machines machines,
+            KnownOutages outages,
+            ClusterCredentials credentials,
+            Procedure procedure) {
+        this.cluster = cluster;
+        this.currentTopology = currentTopology;
+        this.machines = machines;
+        this.outages = outages;
+        this.credentials = credentials;
+        this.procedure = procedure;
+    }
 
-private NodeSpec node() { return currentTopology.vaultNode(); }
+    private NodeSpec node() {
+        return currentTopology.vaultNode();
+    }
 
-private synchronized VaultClient anonymous() {
-if (anonymous == null) {
-anonymous = VaultClient.at(() -> machine().vault(), credentials.tls());
-}
-return anonymous;
-}
+    private synchronized VaultClient anonymous() {
+        if (anonymous == null) {
+            anonymous = VaultClient.at(() -> machine().vault(), credentials.tls());
+        }
+        return anonymous;
+    }
 
     private Machine machine() {
         return machines.of(node());
     }
 
-
-@Override
-public String token() {
+    @Override
+    public String token() {
         return credentials.token(TokenNames.VAULT_OPERATOR);
     }
 
-
-@Override
-public VaultClient client() {
+    @Override
+    public VaultClient client() {
         return anonymous().withToken(token());
     }
 
-
-@Override
-public Optional<State> state() {
+    @Override
+    public Optional<State> state() {
         try {
             return Optional.of(TimeoutRetry.call(
                     machine().hostSpeed().stretch(TO_ANSWER),
@@ -106,28 +118,26 @@ public Optional<State> state() {
         }
     }
 
-
-@Override
-public boolean is(State state) {
+    @Override
+    public boolean is(State state) {
         return state().equals(Optional.of(state));
     }
 
-
-@Override
-public String status() {
+    @Override
+    public String status() {
         return state().map(state -> state.name().toLowerCase(Locale.ROOT)).orElse("no answer");
     }
 
-
-@Override
-public void unseal() {
+    @Override
+    public void unseal() {
         machine().run(TO_OPEN, "cannot unseal Vault", List.of(VaultServer.UNSEAL));
     }
 
     /** Initialises and unseals a new server, and replaces its root token by the one that was chosen beforehand. */
     public void initialize() {
-        JsonNode keys =
-                anonymous().withCallTimeout(TO_OPEN).write("sys/init", Map.of("secret_shares", 1, "secret_threshold", 1));
+        JsonNode keys = anonymous()
+                .withCallTimeout(TO_OPEN)
+                .write("sys/init", Map.of("secret_shares", 1, "secret_threshold", 1));
         String request = Json.object().put("key", keys.at("/keys/0").asText()).toString();
         machine().write(List.of(new MachineFile(VaultServer.UNSEAL_REQUEST, request, NodeFiles.SECRET)));
         unseal();

@@ -1,8 +1,5 @@
 package io.nonet.cluster.internal.running;
 
-import io.nonet.cluster.internal.Machines;
-import io.nonet.cluster.internal.Parallel;
-import io.nonet.cluster.Cluster;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.client.ApiException;
@@ -14,6 +11,9 @@ import io.nonet.client.consul.Consistency;
 import io.nonet.client.consul.ConsulAcl;
 import io.nonet.client.consul.KeyValue;
 import io.nonet.client.consul.KeyValues;
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.Machines;
+import io.nonet.cluster.internal.Parallel;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.internal.ConsulNames;
@@ -24,7 +24,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** Implements {@link AgentControl} for the Consul agents of a running cluster. */
-public record ConsulControl(Cluster cluster, Machines machines, ClusterCredentials credentials) implements AgentControl {
+public record ConsulControl(Cluster cluster, Machines machines, ClusterCredentials credentials)
+        implements AgentControl {
     private static final String KEY = "nonet/ready";
 
     @Override
@@ -103,10 +104,7 @@ public record ConsulControl(Cluster cluster, Machines machines, ClusterCredentia
         for (String name : credentials.consulTokens().keySet()) {
             if (!name.equals(TokenNames.ANONYMOUS)) {
                 try {
-                    cluster.consul()
-                            .withToken(credentials.token(name))
-                            .acl()
-                            .self();
+                    cluster.consul().withToken(credentials.token(name)).acl().self();
                 } catch (ApiException unknown) {
                     createToken(name);
                 }
@@ -116,15 +114,11 @@ public record ConsulControl(Cluster cluster, Machines machines, ClusterCredentia
 
     private void createToken(String name) {
         ConsulAcl acl = cluster.consul().acl();
-        String rules =
-                requireNonNull(credentials.consulTokens().get(name));
+        String rules = requireNonNull(credentials.consulTokens().get(name));
         if (name.equals(TokenNames.ANONYMOUS)) {
             acl.allowAnonymous(TokenNames.inConsul(name), rules);
         } else {
-            acl.createToken(
-                    TokenNames.inConsul(name),
-                    rules,
-                    credentials.token(name));
+            acl.createToken(TokenNames.inConsul(name), rules, credentials.token(name));
         }
     }
 
@@ -141,10 +135,12 @@ public record ConsulControl(Cluster cluster, Machines machines, ClusterCredentia
                 .toList();
     }
 
-@Override
-public List<ReadyCondition> conditions() {
-return credentials.hasVerbatimFiles() ? List.of(this::keyValueProblems) : List.of(this::tokenProblems, this::keyValueProblems, this::meshProblems);
-}
+    @Override
+    public List<ReadyCondition> conditions() {
+        return credentials.hasVerbatimFiles()
+                ? List.of(this::keyValueProblems)
+                : List.of(this::tokenProblems, this::keyValueProblems, this::meshProblems);
+    }
 
     private List<String> meshProblems() {
         return cluster.topology().connect()

@@ -1,9 +1,9 @@
 package io.nonet.cluster.internal.running;
 
-import io.nonet.cluster.internal.Machines;
-import io.nonet.cluster.internal.ClusterDirectory;
-import io.nonet.cluster.Service;
 import io.nonet.cluster.MachineException;
+import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.topology.Link;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Port;
@@ -53,12 +53,13 @@ final class DnsEndpoints {
             """.formatted(Port.CONSUL_DNS.number());
 
     private final ClusterDirectory directory;
-private final Machines machines;
+    private final Machines machines;
     private final Map<String, InetSocketAddress> byNode = new HashMap<>();
     private final List<Closeable> listeners = new ArrayList<>();
 
     DnsEndpoints(ClusterDirectory directory, Machines machines) {
-        this.directory = directory; this.machines = machines;
+        this.directory = directory;
+        this.machines = machines;
     }
 
     synchronized InetSocketAddress of(NodeSpec node) {
@@ -130,8 +131,7 @@ private final Machines machines;
 
     /** Empty if the agent does not answer, or a fault cuts it off from this host. */
     private Optional<byte[]> ask(NodeSpec node, String protocol, byte[] query) {
-        if (directory.readFaults().stream()
-                .anyMatch(fault -> fault.silences(Link.HOST, node, Service.CONSUL))) {
+        if (directory.readFaults().stream().anyMatch(fault -> fault.silences(Link.HOST, node, Service.CONSUL))) {
             return Optional.empty();
         }
         List<String> command = List.of(
@@ -142,8 +142,7 @@ private final Machines machines;
                 protocol,
                 HexFormat.of().formatHex(query));
         try {
-            return Optional.of(
-                    HexFormat.of().parseHex(machines.of(node).run(LIMIT, "cannot ask its DNS", command)));
+            return Optional.of(HexFormat.of().parseHex(machines.of(node).run(LIMIT, "cannot ask its DNS", command)));
         } catch (MachineException e) {
             return Optional.empty();
         }

@@ -1,8 +1,8 @@
 package io.nonet.cluster.internal.running;
 
-import io.nonet.cluster.internal.Gateways;
 import static java.util.Objects.requireNonNull;
 
+import io.nonet.cluster.internal.Gateways;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;

@@ -1,15 +1,15 @@
 package io.nonet.cluster.internal.running;
 
-import io.nonet.cluster.internal.Provisioner;
-import io.nonet.cluster.internal.Waiting;
-import io.nonet.cluster.internal.Gateways;
-import io.nonet.cluster.MachineException;
-import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.cluster.Cluster;
 import io.nonet.client.ClientException;
 import io.nonet.client.consul.CatalogService;
 import io.nonet.client.consul.Consistency;
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.MachineException;
+import io.nonet.cluster.internal.Gateways;
 import io.nonet.cluster.internal.Gateways.Gateway;
+import io.nonet.cluster.internal.Provisioner;
+import io.nonet.cluster.internal.Waiting;
 import io.nonet.topology.NodeSpec;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -34,8 +34,8 @@ public final class Exposures {
     private static final Duration TO_REPLICATE = Duration.ofSeconds(2);
 
     private final Cluster cluster;
-private final Provisioner provisioner;
-private final Procedure procedure;
+    private final Provisioner provisioner;
+    private final Procedure procedure;
 
     /** By their names in lower case, since DNS ignores case. */
     private final Map<String, Exposure> exposed = new HashMap<>();
@@ -43,7 +43,9 @@ private final Procedure procedure;
     private record Exposure(ExposedTarget target, int port, Gateway gateway) {}
 
     Exposures(Cluster cluster, Provisioner provisioner, Procedure procedure) {
-        this.cluster = cluster; this.provisioner = provisioner; this.procedure = procedure;
+        this.cluster = cluster;
+        this.provisioner = provisioner;
+        this.procedure = procedure;
     }
 
     /** @param port on which jobs reach it */
@@ -67,14 +69,12 @@ private final Procedure procedure;
                 throw inUse(name, "Consul has a service of this name on " + other.node());
             }
         }
-        return procedure
-                .step("expose " + target.words() + " as " + name + ".service.consul:" + port, () -> {
-                    var exposure =
-                            new Exposure(target, port, gateways.openGateway(cluster.topology(), key, port, target));
-                    // Also if the registration fails, so that a second call or the reset finds the gateway.
-                    exposed.put(key, exposure);
-                    return register(name, exposure);
-                });
+        return procedure.step("expose " + target.words() + " as " + name + ".service.consul:" + port, () -> {
+            var exposure = new Exposure(target, port, gateways.openGateway(cluster.topology(), key, port, target));
+            // Also if the registration fails, so that a second call or the reset finds the gateway.
+            exposed.put(key, exposure);
+            return register(name, exposure);
+        });
     }
 
     private Gateways requireSupported(String name) {
@@ -93,10 +93,7 @@ private final Procedure procedure;
     }
 
     private Optional<Gateways> gateways() {
-        return provisioner
-                .nodes()
-                .filter(Gateways.class::isInstance)
-                .map(Gateways.class::cast);
+        return provisioner.nodes().filter(Gateways.class::isInstance).map(Gateways.class::cast);
     }
 
     private IllegalArgumentException inUse(String name, String why) {

@@ -1,13 +1,13 @@
 package io.nonet.cluster.internal.running;
 
-import io.nonet.cluster.internal.NodeNames;
-import io.nonet.cluster.internal.Parallel;
-import io.nonet.cluster.MachineException;
 import static java.util.stream.Collectors.toCollection;
 
 import io.nonet.client.ClientException;
 import io.nonet.client.Member;
 import io.nonet.client.MemberStatus;
+import io.nonet.cluster.MachineException;
+import io.nonet.cluster.internal.NodeNames;
+import io.nonet.cluster.internal.Parallel;
 import io.nonet.topology.NodeSpec;
 import java.util.List;
 import java.util.Map;

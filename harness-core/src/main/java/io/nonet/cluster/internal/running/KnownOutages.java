@@ -1,11 +1,11 @@
 package io.nonet.cluster.internal.running;
 
-import io.nonet.cluster.internal.Machines;
+import io.nonet.cluster.MachineException;
+import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.CurrentTopology;
 import io.nonet.cluster.internal.Machine;
-import io.nonet.cluster.MachineException;
-import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.topology.Link;
 import io.nonet.topology.NodeSpec;
 import java.util.ArrayList;
@@ -17,11 +17,15 @@ import java.util.List;
  */
 public final class KnownOutages {
 
-private final CurrentTopology topology;
-private final Machines machines;
-private final ClusterDirectory directory;
+    private final CurrentTopology topology;
+    private final Machines machines;
+    private final ClusterDirectory directory;
 
-public KnownOutages(CurrentTopology topology, Machines machines, ClusterDirectory directory) { this.topology = topology; this.machines = machines; this.directory = directory; }
+    public KnownOutages(CurrentTopology topology, Machines machines, ClusterDirectory directory) {
+        this.topology = topology;
+        this.machines = machines;
+        this.directory = directory;
+    }
 
     /** Whether the host can expect no answer from a service. */
     public boolean isExplained(NodeSpec node, Service service) {
@@ -34,8 +38,7 @@ public KnownOutages(CurrentTopology topology, Machines machines, ClusterDirector
      * @param caller the name of a node, or {@link Link#HOST}
      */
     public boolean isExplained(String caller, NodeSpec node, Service service) {
-        return directory.readFaults().stream()
-                        .anyMatch(fault -> fault.silences(caller, node, service))
+        return directory.readFaults().stream().anyMatch(fault -> fault.silences(caller, node, service))
                 || machines.find(node)
                         .map(machine -> !machine.isUp() || isHalted(status(machine, service)))
                         .orElse(true);

@@ -1,12 +1,12 @@
 package io.nonet.cluster.internal.running;
 
-import io.nonet.cluster.internal.NamedNode;
-import io.nonet.cluster.internal.ServerOrder;
-import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.NoAgreedLeaderException;
 import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.NamedNode;
+import io.nonet.cluster.internal.ServerOrder;
 import io.nonet.observe.Observation;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
@@ -30,15 +30,18 @@ public final class NodeResolver {
     private static final String DATACENTER = "datacenter:";
 
     private final Cluster cluster;
-private final ClusterDirectory directory;
-private final Procedure procedure;
+    private final ClusterDirectory directory;
+    private final Procedure procedure;
     private final Topology topology;
     private final Function<Agent, AgentSystem> systems;
     private final Map<Agent, NodeSpec> leaders = new EnumMap<>(Agent.class);
     private final Set<NamedNode> chosen = new LinkedHashSet<>();
 
-    public NodeResolver(Cluster cluster, ClusterDirectory directory, Procedure procedure, Function<Agent, AgentSystem> systems) {
-        this.cluster = cluster; this.directory = directory; this.procedure = procedure;
+    public NodeResolver(
+            Cluster cluster, ClusterDirectory directory, Procedure procedure, Function<Agent, AgentSystem> systems) {
+        this.cluster = cluster;
+        this.directory = directory;
+        this.procedure = procedure;
         this.topology = cluster.topology();
         this.systems = systems;
     }
@@ -63,17 +66,15 @@ private final Procedure procedure;
             throw new TopologyException(word, "a node", "none")
                     .saying("cluster " + cluster.name() + " has no " + word + ".");
         }
-        procedure
-                .step(
-                        "resolve " + word + " to "
-                                + names(meant.stream().map(NamedNode::node).toList()),
-                        () -> {
-                            chosen.addAll(meant);
-                            cluster.timeline()
-                                    .record(new Observation.NodesNamed(
-                                            word,
-                                            meant.stream().map(NamedNode::name).toList()));
-                        });
+        procedure.step(
+                "resolve " + word + " to "
+                        + names(meant.stream().map(NamedNode::node).toList()),
+                () -> {
+                    chosen.addAll(meant);
+                    cluster.timeline()
+                            .record(new Observation.NodesNamed(
+                                    word, meant.stream().map(NamedNode::name).toList()));
+                });
     }
 
     private List<NamedNode> meaning(String word) {
@@ -132,10 +133,7 @@ private final Procedure procedure;
 
     /** A server that was just cut off still names its leader, so those without a fault come first. */
     private NodeSpec nextFollower(Agent agent) {
-        ServerOrder order = new ServerOrder(
-                topology.nodes(agent.servers()),
-                Service.of(agent),
-                directory.readFaults());
+        ServerOrder order = new ServerOrder(topology.nodes(agent.servers()), Service.of(agent), directory.readFaults());
         return order.bestFirst(Optional.empty()).stream()
                 .filter(followers(agent)::contains)
                 .filter(server ->

@@ -1,12 +1,5 @@
 package io.nonet.cluster.internal.running;
 
-import io.nonet.cluster.internal.Machines;
-import io.nonet.cluster.internal.NodeNames;
-import io.nonet.cluster.internal.Parallel;
-import io.nonet.cluster.internal.ClusterDirectory;
-import io.nonet.cluster.Service;
-import io.nonet.cluster.MachineException;
-import io.nonet.cluster.Cluster;
 import static java.util.stream.Collectors.toCollection;
 
 import io.nonet.client.ApiException;
@@ -17,12 +10,19 @@ import io.nonet.client.RaftConfiguration;
 import io.nonet.client.consul.CatalogService;
 import io.nonet.client.nomad.DriverState;
 import io.nonet.client.nomad.NodeStub;
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.MachineException;
+import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.Machines;
+import io.nonet.cluster.internal.NodeNames;
+import io.nonet.cluster.internal.Parallel;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Driver;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
-import io.nonet.topology.versions.internal.VersionFacts;
 import io.nonet.topology.internal.TokenNames;
+import io.nonet.topology.versions.internal.VersionFacts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -36,7 +36,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Implements {@link AgentControl} for the Nomad agents of a running cluster. */
-record NomadControl(Cluster cluster, ClusterDirectory directory, Machines machines, ClusterCredentials credentials) implements AgentControl {
+record NomadControl(Cluster cluster, ClusterDirectory directory, Machines machines, ClusterCredentials credentials)
+        implements AgentControl {
     private static final String CATALOG = "Consul's catalog, service ";
 
     /** Nomad adds a constraint on this attribute to each group with a service in Consul. */
@@ -107,10 +108,7 @@ record NomadControl(Cluster cluster, ClusterDirectory directory, Machines machin
     @Override
     public void createTokens() {
         try {
-            cluster.nomad()
-                    .withToken("")
-                    .acl()
-                    .bootstrap(credentials.token(TokenNames.operator(Agent.NOMAD)));
+            cluster.nomad().withToken("").acl().bootstrap(credentials.token(TokenNames.operator(Agent.NOMAD)));
         } catch (ApiException e) {
             if (!e.body().contains("bootstrap already done")) {
                 throw e;
@@ -137,8 +135,7 @@ record NomadControl(Cluster cluster, ClusterDirectory directory, Machines machin
                 client -> cluster.nomad(client).stale().status().leader());
         // Until a restarted client has registered, the servers list what it offered before. With the user's own ACLs it
         // may refuse to tell.
-        if (!credentials.hasVerbatimFiles()
-                || VersionFacts.RESTARTED_CLIENT_INITIALIZES.holdsIn(topology)) {
+        if (!credentials.hasVerbatimFiles() || VersionFacts.RESTARTED_CLIENT_INITIALIZES.holdsIn(topology)) {
             List<String> unregistered = Parallel.map(topology.nomadClients(), this::missingRegistration).stream()
                     .flatMap(Optional::stream)
                     .toList();
@@ -177,8 +174,8 @@ record NomadControl(Cluster cluster, ClusterDirectory directory, Machines machin
             return true;
         }
         return Stream.of(Service.NOMAD, Service.CONSUL)
-                .map(service -> RUNNING_FOR.matcher(
-                        machines.of(client).services().status(service)))
+                .map(service ->
+                        RUNNING_FOR.matcher(machines.of(client).services().status(service)))
                 .anyMatch(status -> status.find() && Long.parseLong(status.group(1)) < FINDING_CONSUL.toSeconds());
     }
 

@@ -1,15 +1,15 @@
 package io.nonet.cluster.internal.running;
 
-import io.nonet.cluster.internal.Machines;
-import io.nonet.cluster.internal.RecordedFault;
-import io.nonet.cluster.internal.NodeNames;
-import io.nonet.cluster.internal.Parallel;
-import io.nonet.cluster.internal.ClusterDirectory;
-import io.nonet.cluster.internal.UnfinishedOperation;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.NotReadyException;
 import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.Machines;
+import io.nonet.cluster.internal.NodeNames;
+import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.RecordedFault;
+import io.nonet.cluster.internal.UnfinishedOperation;
 import io.nonet.cluster.internal.running.Quorum.Absence;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
@@ -40,20 +40,18 @@ import java.util.function.Function;
  */
 public final class Operations {
 
-
     /** Gossip may take 90 s to forget an address. Then a server needs 10 s for its vote. */
     private static final Duration TO_BE_READY = Duration.ofMinutes(3);
-
 
     /** A server that has just come back gets its vote after 10 s, at the next of autopilot's checks, which are 10 s apart. */
     private static final Duration FOR_A_VOTE = Duration.ofSeconds(25);
 
     private final Cluster cluster;
-private final ClusterDirectory directory;
-private final Machines machines;
-private final AgentSystems agentSystems;
-private final Quorums quorums;
-private final Readiness readiness;
+    private final ClusterDirectory directory;
+    private final Machines machines;
+    private final AgentSystems agentSystems;
+    private final Quorums quorums;
+    private final Readiness readiness;
     private final Procedure procedure;
     private volatile boolean isForced;
 
@@ -63,8 +61,20 @@ private final Readiness readiness;
     private volatile boolean hasBegun;
     private final List<String> lastingChanges = new CopyOnWriteArrayList<>();
 
-    public Operations(Cluster cluster, ClusterDirectory directory, Machines machines, AgentSystems agentSystems, Quorums quorums, Procedure procedure, Readiness readiness) {
-        this.cluster = cluster; this.directory = directory; this.machines = machines; this.agentSystems = agentSystems; this.quorums = quorums; this.readiness = readiness;
+    public Operations(
+            Cluster cluster,
+            ClusterDirectory directory,
+            Machines machines,
+            AgentSystems agentSystems,
+            Quorums quorums,
+            Procedure procedure,
+            Readiness readiness) {
+        this.cluster = cluster;
+        this.directory = directory;
+        this.machines = machines;
+        this.agentSystems = agentSystems;
+        this.quorums = quorums;
+        this.readiness = readiness;
         this.procedure = procedure;
     }
 
@@ -119,10 +129,9 @@ private final Readiness readiness;
             whole = Optional.empty();
             if (hasBegun) {
                 hasBegun = false;
-                directory
-                        .writeUnfinished(unfinished().stream()
-                                .map(UnfinishedOperation::abandoned)
-                                .toList());
+                directory.writeUnfinished(unfinished().stream()
+                        .map(UnfinishedOperation::abandoned)
+                        .toList());
             }
         }
     }
@@ -387,7 +396,6 @@ private final Readiness readiness;
                 ? ""
                 : " Active faults: " + String.join(", ", ids) + "; see nonet faults --name " + cluster.name() + ".";
     }
-
 
     /**
      * Returns what waits until the cluster is as ready as now. If agents are missing now, or there is no leader, that waits only for the votes

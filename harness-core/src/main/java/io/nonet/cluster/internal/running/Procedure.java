@@ -1,7 +1,5 @@
 package io.nonet.cluster.internal.running;
 
-import io.nonet.cluster.internal.Machines;
-import io.nonet.cluster.internal.Waiting;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.client.ClientException;
@@ -10,6 +8,8 @@ import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NoAgreedLeaderException;
 import io.nonet.cluster.NotReadyException;
+import io.nonet.cluster.internal.Machines;
+import io.nonet.cluster.internal.Waiting;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.internal.Repair;
 import io.nonet.observe.internal.WaitNotice;
@@ -129,8 +129,7 @@ public record Procedure(Cluster cluster, Machines machines, AgentSystems systems
 
     /** The {@link #LIMIT} for this host, and for the cluster's timers. */
     public Duration usualLimit() {
-        return systems
-                .withSlack(machines.all().get(0).hostSpeed().stretch(LIMIT));
+        return systems.withSlack(machines.all().get(0).hostSpeed().stretch(LIMIT));
     }
 
     /** Waits until there is no problem. Returns the last one at the limit, or once it is hopeless. A call that fails is a problem, too. */

@@ -1,33 +1,38 @@
 package io.nonet.cluster.internal.running;
 
-import io.nonet.cluster.internal.Machines;
-import io.nonet.cluster.internal.RecordedFault;
-import io.nonet.cluster.internal.NodeNames;
-import io.nonet.cluster.internal.Parallel;
-import io.nonet.cluster.internal.Votes;
+import io.nonet.client.ClientException;
+import io.nonet.client.Member;
+import io.nonet.client.RaftServer;
 import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Machine;
-import java.util.stream.Collectors;
-import java.util.function.Supplier;
-import java.util.Set;
-import java.util.Optional;
-import java.util.Map;
-import java.util.List;
-import java.util.HashMap;
-import java.util.Collections;
-import io.nonet.topology.Port;
-import io.nonet.topology.NodeSpec;
+import io.nonet.cluster.internal.Machines;
+import io.nonet.cluster.internal.NodeNames;
+import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.RecordedFault;
+import io.nonet.cluster.internal.Votes;
 import io.nonet.topology.Agent;
-import io.nonet.client.RaftServer;
-import io.nonet.client.Member;
-import io.nonet.client.ClientException;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Port;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
 /** Measures the {@link Quorum} of Consul or Nomad: which servers have a vote, and which of them reach each other. */
 public final class Quorums {
     private final ClusterDirectory directory;
-private final Machines machines;
-private final KnownOutages outages;
+    private final Machines machines;
+    private final KnownOutages outages;
 
-    public Quorums(ClusterDirectory directory, Machines machines, KnownOutages outages) { this.directory = directory; this.machines = machines; this.outages = outages; }
+    public Quorums(ClusterDirectory directory, Machines machines, KnownOutages outages) {
+        this.directory = directory;
+        this.machines = machines;
+        this.outages = outages;
+    }
 
     Quorum of(AgentSystem system) {
         List<RecordedFault> faults = directory.readFaults();
@@ -128,7 +133,9 @@ private final KnownOutages outages;
         Parallel.byItem(sound, server -> {
                     List<NodeSpec> asked = system.inReachOf(server.name(), sound);
                     return NodeNames.names(
-                            asked.contains(server) ? Reachability.from(machines, outages, server, asked, port) : List.of());
+                            asked.contains(server)
+                                    ? Reachability.from(machines, outages, server, asked, port)
+                                    : List.of());
                 })
                 .forEach((server, others) -> {
                     if (others.contains(server.name())) {

@@ -1,11 +1,11 @@
 package io.nonet.cluster.internal.running;
 
-import io.nonet.cluster.internal.Machines;
-import io.nonet.cluster.internal.TimeoutRetry;
-import io.nonet.cluster.internal.ClusterDirectory;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.Machines;
+import io.nonet.cluster.internal.TimeoutRetry;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Port;
@@ -24,7 +24,8 @@ public final class Reachability {
     private Reachability() {}
 
     /** Returns the nodes that answer on a port, in their order; none if the first node's machine is off or gone. */
-    public static List<NodeSpec> from(Machines machines, KnownOutages outages, NodeSpec node, List<NodeSpec> others, Port port) {
+    public static List<NodeSpec> from(
+            Machines machines, KnownOutages outages, NodeSpec node, List<NodeSpec> others, Port port) {
         Map<String, NodeSpec> probes = new LinkedHashMap<>();
         for (NodeSpec other : others) {
             machines.find(other)
@@ -57,7 +58,8 @@ public final class Reachability {
     }
 
     /** Whether a system has a leader, and a node reaches it. Asks the node only while faults are active. */
-    public static boolean hasLeader(ClusterDirectory directory, Machines machines, KnownOutages outages, AgentSystem system, NodeSpec node) {
+    public static boolean hasLeader(
+            ClusterDirectory directory, Machines machines, KnownOutages outages, AgentSystem system, NodeSpec node) {
         Port port = system.agent() == Agent.CONSUL ? Port.CONSUL_RPC : Port.NOMAD_RPC;
         return system.selfDeclaredLeader()
                 .filter(leader -> directory.activeFaults().isEmpty()

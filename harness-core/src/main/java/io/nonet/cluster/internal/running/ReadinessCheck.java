@@ -1,14 +1,5 @@
 package io.nonet.cluster.internal.running;
 
-import io.nonet.cluster.internal.Machines;
-import io.nonet.cluster.internal.NodeNames;
-import io.nonet.cluster.internal.Parallel;
-import io.nonet.cluster.internal.AgentTimers;
-import io.nonet.cluster.internal.Waiting;
-import io.nonet.cluster.NoAgreedLeaderException;
-import io.nonet.cluster.NotReadyException;
-import io.nonet.cluster.MachineException;
-import io.nonet.cluster.Cluster;
 import static java.util.stream.Collectors.toCollection;
 
 import io.nonet.client.ApiException;
@@ -17,6 +8,15 @@ import io.nonet.client.ClientException;
 import io.nonet.client.Member;
 import io.nonet.client.RaftServer;
 import io.nonet.client.ServerHealth;
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.MachineException;
+import io.nonet.cluster.NoAgreedLeaderException;
+import io.nonet.cluster.NotReadyException;
+import io.nonet.cluster.internal.AgentTimers;
+import io.nonet.cluster.internal.Machines;
+import io.nonet.cluster.internal.NodeNames;
+import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.Waiting;
 import io.nonet.observe.Observation;
 import io.nonet.observe.internal.Repair;
 import io.nonet.observe.internal.WaitNotice;
@@ -74,13 +74,13 @@ public final class ReadinessCheck {
     private static final Duration TLS_HANDSHAKE = Duration.ofMillis(20);
 
     private final Cluster cluster;
-private final Machines machines;
-private final KnownOutages outages;
-private final ClusterCredentials credentials;
-private final AgentReports reports;
-private final AgentSystems agentSystems;
-private final Procedure procedure;
-private final ClusterVault clusterVault;
+    private final Machines machines;
+    private final KnownOutages outages;
+    private final ClusterCredentials credentials;
+    private final AgentReports reports;
+    private final AgentSystems agentSystems;
+    private final Procedure procedure;
+    private final ClusterVault clusterVault;
     private final List<AgentSystem> systems;
     /** A stage is checked once the one before it holds: without leaders, the other checks would all fail. Cheap checks come first. */
     private final List<List<ReadyCondition>> stages;
@@ -92,8 +92,24 @@ private final ClusterVault clusterVault;
     private volatile List<String> recordedProblems = List.of();
     private volatile long recordedAt;
 
-    ReadinessCheck(Cluster cluster, Machines machines, KnownOutages outages, ClusterCredentials credentials, AgentReports reports, AgentSystems agentSystems, Procedure procedure, ClusterVault clusterVault, Predicate<String> isTolerated) {
-        this.cluster = cluster; this.machines = machines; this.outages = outages; this.credentials = credentials; this.reports = reports; this.agentSystems = agentSystems; this.procedure = procedure; this.clusterVault = clusterVault;
+    ReadinessCheck(
+            Cluster cluster,
+            Machines machines,
+            KnownOutages outages,
+            ClusterCredentials credentials,
+            AgentReports reports,
+            AgentSystems agentSystems,
+            Procedure procedure,
+            ClusterVault clusterVault,
+            Predicate<String> isTolerated) {
+        this.cluster = cluster;
+        this.machines = machines;
+        this.outages = outages;
+        this.credentials = credentials;
+        this.reports = reports;
+        this.agentSystems = agentSystems;
+        this.procedure = procedure;
+        this.clusterVault = clusterVault;
         this.isTolerated = isTolerated;
         this.systems = agentSystems.all();
         List<ReadyCondition> leaders = new ArrayList<>();
@@ -107,9 +123,9 @@ private final ClusterVault clusterVault;
             }
             // Nomad's come first: they take longest to hold, and Consul's include a write.
             rest.addAll(0, system.control().conditions());
-if (system.agent() == Agent.CONSUL) {
-rest.addFirst(new AllMembersAlive(system));
-}
+            if (system.agent() == Agent.CONSUL) {
+                rest.addFirst(new AllMembersAlive(system));
+            }
             rest.add(0, () -> autopilotProblems(system));
         }
         if (cluster.topology().vault()) {
@@ -138,12 +154,30 @@ rest.addFirst(new AllMembersAlive(system));
 
     /** Returns these checks, except that a client may be drained or ineligible. That is recorded as a warning. */
     public ReadinessCheck despiteDrains() {
-        return new ReadinessCheck(cluster, machines, outages, credentials, reports, agentSystems, procedure, clusterVault, NomadControl::isOfDrain);
+        return new ReadinessCheck(
+                cluster,
+                machines,
+                outages,
+                credentials,
+                reports,
+                agentSystems,
+                procedure,
+                clusterVault,
+                NomadControl::isOfDrain);
     }
 
     /** Like {@link #despiteDrains}, and Consul's catalog may also be behind. For a cluster whose reset will restore that. */
     public ReadinessCheck despiteDrainsAndCatalog() {
-        return new ReadinessCheck(cluster, machines, outages, credentials, reports, agentSystems, procedure, clusterVault, problem -> NomadControl.isOfDrain(problem) || NomadControl.isOfCatalog(problem));
+        return new ReadinessCheck(
+                cluster,
+                machines,
+                outages,
+                credentials,
+                reports,
+                agentSystems,
+                procedure,
+                clusterVault,
+                problem -> NomadControl.isOfDrain(problem) || NomadControl.isOfCatalog(problem));
     }
 
     /** Returns these checks, except that what is wrong now and does not pass within 15 s may stay so. That is recorded as a warning. */
@@ -151,17 +185,25 @@ rest.addFirst(new AllMembersAlive(system));
         List<ReadyCondition> all = stages.stream().flatMap(List::stream).toList();
         Set<String> lasting = ConcurrentHashMap.newKeySet();
         lasting.addAll(messages(failing(all)));
-        procedure
-                .lastProblem(
-                        Duration.ofSeconds(15),
-                        () -> {
-                            if (!lasting.isEmpty()) {
-                                lasting.retainAll(messages(failing(all)));
-                            }
-                            return lasting.stream().findAny();
-                        },
-                        () -> lasting.stream().allMatch(NomadControl::isOfDrain));
-        return new ReadinessCheck(cluster, machines, outages, credentials, reports, agentSystems, procedure, clusterVault, problem -> lasting.contains(problem) || NomadControl.isOfDrain(problem));
+        procedure.lastProblem(
+                Duration.ofSeconds(15),
+                () -> {
+                    if (!lasting.isEmpty()) {
+                        lasting.retainAll(messages(failing(all)));
+                    }
+                    return lasting.stream().findAny();
+                },
+                () -> lasting.stream().allMatch(NomadControl::isOfDrain));
+        return new ReadinessCheck(
+                cluster,
+                machines,
+                outages,
+                credentials,
+                reports,
+                agentSystems,
+                procedure,
+                clusterVault,
+                problem -> lasting.contains(problem) || NomadControl.isOfDrain(problem));
     }
 
     /**
@@ -216,7 +258,8 @@ rest.addFirst(new AllMembersAlive(system));
     }
 
     private void recover(Duration limit, Duration gracePeriod) {
-        RecoveryRepair repair = new RecoveryRepair(cluster, reports, agentSystems, procedure, gracePeriod, this::isReadyButForGossip);
+        RecoveryRepair repair =
+                new RecoveryRepair(cluster, reports, agentSystems, procedure, gracePeriod, this::isReadyButForGossip);
         long start = cluster.timeline().nanos();
         List<String> hopeless = new ArrayList<>();
         awaitWithSlack(limit, every(JOIN_WAIT, Duration.ZERO, () -> {
@@ -462,7 +505,10 @@ rest.addFirst(new AllMembersAlive(system));
                 .filter(RaftServer::voter)
                 .flatMap(voter -> system.serverAt(voter.address()).stream())
                 .toList();
-        return lacking(NodeNames.names(system.servers()), NodeNames.names(voters), system.agent().title() + "'s Raft has no vote for ")
+        return lacking(
+                        NodeNames.names(system.servers()),
+                        NodeNames.names(voters),
+                        system.agent().title() + "'s Raft has no vote for ")
                 .toList();
     }
 

@@ -1,12 +1,12 @@
 package io.nonet.cluster.internal.running;
 
-import io.nonet.cluster.internal.AgentTimers;
-import io.nonet.cluster.MachineException;
-import io.nonet.cluster.Cluster;
 import static io.nonet.client.internal.JsonNodes.valuesOf;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.ClientException;
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.MachineException;
+import io.nonet.cluster.internal.AgentTimers;
 import io.nonet.observe.internal.NoteType;
 import io.nonet.observe.internal.Notes;
 import io.nonet.observe.internal.Repair;
@@ -25,9 +25,9 @@ final class RecoveryRepair implements Runnable {
             "gossip keeps showing a member as leaving, as it may after a short partition";
 
     private final Cluster cluster;
-private final AgentReports reports;
-private final AgentSystems agentSystems;
-private final Procedure procedure;
+    private final AgentReports reports;
+    private final AgentSystems agentSystems;
+    private final Procedure procedure;
     private final Duration gracePeriod;
     private final BooleanSupplier isReadyButForGossip;
     private final long start;
@@ -36,8 +36,17 @@ private final Procedure procedure;
     private boolean joins;
 
     /** @param gracePeriod for how long gossip is left to itself, unless it is stuck in a cluster that is otherwise ready */
-    RecoveryRepair(Cluster cluster, AgentReports reports, AgentSystems agentSystems, Procedure procedure, Duration gracePeriod, BooleanSupplier isReadyButForGossip) {
-        this.cluster = cluster; this.reports = reports; this.agentSystems = agentSystems; this.procedure = procedure;
+    RecoveryRepair(
+            Cluster cluster,
+            AgentReports reports,
+            AgentSystems agentSystems,
+            Procedure procedure,
+            Duration gracePeriod,
+            BooleanSupplier isReadyButForGossip) {
+        this.cluster = cluster;
+        this.reports = reports;
+        this.agentSystems = agentSystems;
+        this.procedure = procedure;
         this.gracePeriod = gracePeriod;
         this.isReadyButForGossip = isReadyButForGossip;
         this.start = cluster.timeline().nanos();

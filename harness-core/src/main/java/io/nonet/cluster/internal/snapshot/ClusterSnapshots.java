@@ -1,23 +1,23 @@
 package io.nonet.cluster.internal.snapshot;
 
-import io.nonet.cluster.internal.running.AgentSystem;
-import io.nonet.cluster.internal.running.ConsulControl;
-import io.nonet.cluster.internal.NodeCopy;
-import io.nonet.cluster.internal.Parallel;
-import io.nonet.cluster.internal.UnfinishedOperation;
-import io.nonet.cluster.internal.running.Procedure;
-import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.cluster.NodeShell;
-import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.cluster.Snapshots.ForeignJobs;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.client.Member;
 import io.nonet.client.consul.ConsulClient;
-import io.nonet.support.internal.FileErrors;
+import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.NodeShell;
+import io.nonet.cluster.Snapshots.ForeignJobs;
+import io.nonet.cluster.internal.NodeCopy;
+import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.UnfinishedOperation;
+import io.nonet.cluster.internal.running.AgentSystem;
+import io.nonet.cluster.internal.running.ConsulControl;
+import io.nonet.cluster.internal.running.Procedure;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.observe.files.internal.OwnerOnly;
 import io.nonet.observe.internal.OutputFile;
 import io.nonet.observe.internal.OutputFile.ForeignFileException;
-import io.nonet.observe.files.internal.OwnerOnly;
+import io.nonet.support.internal.FileErrors;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
@@ -160,7 +160,8 @@ public final class ClusterSnapshots {
                 filesIn(folder, "Name the files themselves."),
                 Optional.of(folder.resolve(SnapshotFile.KEYSTORE)).filter(Files::isDirectory),
                 jobs,
-                new VaultStorage(cluster, cluster.machines(), cluster.procedure(), cluster.clusterVault(), folder)::restore);
+                new VaultStorage(cluster, cluster.machines(), cluster.procedure(), cluster.clusterVault(), folder)
+                        ::restore);
     }
 
     private static List<Path> filesIn(Path folder, String remedy) {
@@ -263,7 +264,8 @@ public final class ClusterSnapshots {
                                 }
                             }));
         } finally {
-            holders.forEach((agent, holder) -> NodeCopy.on(cluster.machines(), holder).remove(onNode(agent)));
+            holders.forEach(
+                    (agent, holder) -> NodeCopy.on(cluster.machines(), holder).remove(onNode(agent)));
         }
     }
 
@@ -311,7 +313,10 @@ public final class ClusterSnapshots {
         String check = snapshot.agent() == Agent.CONSUL
                 ? "out=$(consul snapshot inspect " + there + " 2>&1) && ! echo \"$out\" | grep -q 'Unknown('"
                 : TRY_IN_NOMAD.formatted(there);
-        if (!cluster.machines().of(server).attempt("chmod 600 " + there + " && " + check).succeeded()) {
+        if (!cluster.machines()
+                .of(server)
+                .attempt("chmod 600 " + there + " && " + check)
+                .succeeded()) {
             throw SnapshotFile.wrong(
                     snapshot.path(),
                     "%s %s cannot read its state, which may be of a newer version or of the Enterprise edition. Launch a cluster of the version that made it."

@@ -1,9 +1,9 @@
 package io.nonet.cluster.internal.snapshot;
 
+import io.nonet.client.nomad.NomadAgent;
+import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.running.AgentSystems;
 import io.nonet.cluster.internal.running.Procedure;
-import io.nonet.cluster.Cluster;
-import io.nonet.client.nomad.NomadAgent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import io.nonet.topology.versions.internal.VersionFacts;

@@ -1,15 +1,5 @@
 package io.nonet.cluster.internal.snapshot;
 
-import io.nonet.cluster.internal.Machines;
-import io.nonet.cluster.internal.running.AgentSystem;
-import io.nonet.cluster.internal.Parallel;
-import io.nonet.cluster.internal.running.Reachability;
-import io.nonet.cluster.internal.running.Procedure;
-import io.nonet.cluster.internal.Machine;
-import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.cluster.NodeShell;
-import io.nonet.cluster.NotReadyException;
-import io.nonet.cluster.EnvironmentUnusableException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.ApiException;
 import io.nonet.client.internal.Json;
@@ -18,7 +8,17 @@ import io.nonet.client.nomad.JobStub;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.client.nomad.Services;
+import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.NodeShell;
+import io.nonet.cluster.NotReadyException;
 import io.nonet.cluster.Snapshots.ForeignJobs;
+import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.Machines;
+import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.running.AgentSystem;
+import io.nonet.cluster.internal.running.Procedure;
+import io.nonet.cluster.internal.running.Reachability;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.observe.internal.Repair;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
@@ -77,7 +77,8 @@ final class NomadRestore {
                 ? nomad.agents()
                 : cluster.topology().nodes()) {
             if (cluster.machines().find(node).filter(Machine::isUp).isPresent()) {
-                cluster.machines().of(node)
+                cluster.machines()
+                        .of(node)
                         .attempt("cd /var/lib/nomad && grep -hs . client/client-id server/node-id ../consul/node-id")
                         .stdout()
                         .lines()
@@ -137,7 +138,9 @@ final class NomadRestore {
     void requireAllServers() {
         for (NodeSpec server : nomad.servers()) {
             if (!nomad.answers(server)
-                    || (nomad.selfDeclaredLeader().isPresent() && !Reachability.hasLeader(cluster.directory(), cluster.machines(), cluster.outages(), nomad, server))) {
+                    || (nomad.selfDeclaredLeader().isPresent()
+                            && !Reachability.hasLeader(
+                                    cluster.directory(), cluster.machines(), cluster.outages(), nomad, server))) {
                 throw new EnvironmentUnusableException(
                         "Nomad on " + server.name()
                                 + " does not answer or is cut off, and a restore needs all servers.",
@@ -252,7 +255,10 @@ final class NomadRestore {
     /** Starts the schedulers again, also after an earlier restore that was interrupted. */
     private void startSchedulers() {
         for (NodeSpec server : nomad.servers()) {
-            if (cluster.machines().of(server).attempt("test -e " + NO_SCHEDULERS).succeeded()) {
+            if (cluster.machines()
+                    .of(server)
+                    .attempt("test -e " + NO_SCHEDULERS)
+                    .succeeded()) {
                 cluster.shell(server).run("rm " + NO_SCHEDULERS + " && sv hup /etc/service/nomad");
             }
         }

@@ -1,8 +1,8 @@
 package io.nonet.cluster.internal.snapshot;
 
-import io.nonet.cluster.internal.Sha256;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.nonet.cluster.internal.Sha256;
 import io.nonet.support.internal.FileErrors;
 import io.nonet.topology.Agent;
 import io.nonet.topology.TopologyException;
@@ -44,7 +44,6 @@ public record SnapshotFile(
 
     /** Calls at a time: a snapshot of production may have thousands of nodes and jobs. */
     static final int PARALLEL = 16;
-
 
     private static final int CHUNK = 1 << 20;
     /** Longer than anything that is looked for. */

@@ -1,18 +1,18 @@
 package io.nonet.cluster.internal.snapshot;
 
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.NodeShell;
+import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.internal.NodeCopy;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.cluster.internal.running.ClusterVault;
 import io.nonet.cluster.internal.running.Procedure;
-import io.nonet.cluster.internal.Machine;
-import io.nonet.cluster.NodeShell;
-import io.nonet.cluster.Service;
-import io.nonet.cluster.Cluster;
-import io.nonet.support.internal.FileErrors;
+import io.nonet.observe.files.internal.OwnerOnly;
 import io.nonet.observe.internal.OutputFile;
 import io.nonet.observe.internal.OutputFile.ForeignFileException;
-import io.nonet.observe.files.internal.OwnerOnly;
+import io.nonet.support.internal.FileErrors;
 import io.nonet.topology.internal.VaultServer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +20,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** A copy of Vault's files in a folder of snapshots. Vault itself makes no snapshot of the storage {@code file}. */
-public record VaultStorage(Cluster cluster, Machines machines, Procedure procedure, ClusterVault clusterVault, Path folder) {
+public record VaultStorage(
+        Cluster cluster, Machines machines, Procedure procedure, ClusterVault clusterVault, Path folder) {
     private static final String ARCHIVE = "vault.tar";
     private static final String TOKEN = "vault.token";
     private static final String DATA = "var/lib/vault";
@@ -68,7 +69,9 @@ public record VaultStorage(Cluster cluster, Machines machines, Procedure procedu
         try {
             String token = Files.readString(folder.resolve(TOKEN)).strip();
             copy.upload(archive, there);
-            if (!machines.ofVault().attempt("tar -tf " + there + " " + FILES + " >/dev/null").succeeded()) {
+            if (!machines.ofVault()
+                    .attempt("tar -tf " + there + " " + FILES + " >/dev/null")
+                    .succeeded()) {
                 throw SnapshotFile.wrong(archive, "it is not whole.");
             }
             machines.ofVault().services().stop(Service.VAULT);

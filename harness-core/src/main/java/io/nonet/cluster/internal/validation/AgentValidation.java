@@ -1,6 +1,5 @@
 package io.nonet.cluster.internal.validation;
 
-import io.nonet.topology.profiles.internal.AgentProfiles;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
@@ -11,6 +10,7 @@ import io.nonet.topology.internal.KeyCheck;
 import io.nonet.topology.internal.TextCheck;
 import io.nonet.topology.internal.TextCheck.Reason;
 import io.nonet.topology.internal.TextCheck.Refusal;
+import io.nonet.topology.profiles.internal.AgentProfiles;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,51 +1,62 @@
 package io.nonet.junit.annotations.internal;
 
-import java.util.Set;
-import java.util.stream.Stream;
+import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.internal.ResourcePath;
+import io.nonet.junit.Needs;
+import io.nonet.junit.NonetTest;
 import io.nonet.junit.internal.ClusterRequest;
 import io.nonet.junit.internal.Need;
 import io.nonet.junit.internal.TestAnnotations;
-import org.junit.platform.commons.support.AnnotationSupport;
-import java.util.stream.Collectors;
-import java.util.function.UnaryOperator;
-import java.util.Optional;
-import java.util.List;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.net.URL;
-import java.lang.reflect.AnnotatedElement;
-import java.io.InputStream;
-import java.io.IOException;
-import java.io.CharConversionException;
-import io.nonet.support.internal.Utf8;
-import io.nonet.topology.file.TopologyFile;
-import io.nonet.topology.TopologyException;
-import io.nonet.topology.Topology;
-import io.nonet.topology.Layout;
-import io.nonet.topology.Agent;
 import io.nonet.support.internal.FileErrors;
-import io.nonet.junit.NonetTest;
-import io.nonet.junit.Needs;
-import io.nonet.cluster.internal.ResourcePath;
-import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.support.internal.Utf8;
+import io.nonet.topology.Agent;
+import io.nonet.topology.Layout;
+import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyException;
+import io.nonet.topology.file.TopologyFile;
 import io.nonet.topology.profiles.internal.FolderReader;
+import java.io.CharConversionException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.reflect.AnnotatedElement;
+import java.net.URL;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.platform.commons.support.AnnotationSupport;
+
 /** Turns the annotations {@link NonetTest} and {@link Needs} into plain values. */
 public final class AnnotationReader implements TestAnnotations {
-@Override
-public Optional<Asked> asked(Class<?> test, List<Class<?>> classes) {
-return classes.stream().flatMap(type -> AnnotationSupport.findAnnotation(type, NonetTest.class).stream()).findFirst().map(annotation -> new Asked(of(test, annotation), chosenVersions(annotation)));
-}
+    @Override
+    public Optional<Asked> asked(Class<?> test, List<Class<?>> classes) {
+        return classes.stream()
+                .flatMap(type -> AnnotationSupport.findAnnotation(type, NonetTest.class).stream())
+                .findFirst()
+                .map(annotation -> new Asked(of(test, annotation), chosenVersions(annotation)));
+    }
 
-private static Set<Agent> chosenVersions(NonetTest annotation) {
-return Stream.of(Agent.values()).filter(agent -> !(agent == Agent.CONSUL ? annotation.consul() : annotation.nomad()).isEmpty()).collect(Collectors.toSet());
-}
+    private static Set<Agent> chosenVersions(NonetTest annotation) {
+        return Stream.of(Agent.values())
+                .filter(agent -> !(agent == Agent.CONSUL ? annotation.consul() : annotation.nomad()).isEmpty())
+                .collect(Collectors.toSet());
+    }
 
-@Override
-public List<Need> needs(AnnotatedElement test) { return needsOf(test); }
+    @Override
+    public List<Need> needs(AnnotatedElement test) {
+        return needsOf(test);
+    }
 
-static List<Need> needsOf(AnnotatedElement test) {
-return AnnotationSupport.findAnnotation(test, Needs.class).stream().map(needs -> new Need(needs.servers(), needs.clients(), needs.shippedJobs(), needs.consul(), needs.usualClients())).toList();
-}
+    static List<Need> needsOf(AnnotatedElement test) {
+        return AnnotationSupport.findAnnotation(test, Needs.class).stream()
+                .map(needs -> new Need(
+                        needs.servers(), needs.clients(), needs.shippedJobs(), needs.consul(), needs.usualClients()))
+                .toList();
+    }
 
     /**
      * Reads a test's annotation.
@@ -69,7 +80,8 @@ return AnnotationSupport.findAnnotation(test, Needs.class).stream().map(needs ->
         topology = annotation.consul().isEmpty() ? topology : topology.withVersion(Agent.CONSUL, annotation.consul());
         topology = annotation.nomad().isEmpty() ? topology : topology.withVersion(Agent.NOMAD, annotation.nomad());
         return new ClusterRequest(
-                topology, annotation.fresh(), annotation.moreServers(), annotation.keep(), needsOf(test));}
+                topology, annotation.fresh(), annotation.moreServers(), annotation.keep(), needsOf(test));
+    }
 
     /** Reads {@code config}: a resource relative to the class, or else a file. Nine nodes if both are empty. */
     static Topology topology(Class<?> test, String config, String like) {

@@ -1,18 +1,18 @@
 package io.nonet.junit.annotations.internal;
 
-import io.nonet.junit.internal.Need;
-import io.nonet.junit.internal.Scenario;
-import io.nonet.junit.internal.ClusterRequest;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Keep;
 import io.nonet.junit.NonetTest;
+import io.nonet.junit.internal.ClusterRequest;
+import io.nonet.junit.internal.Need;
+import io.nonet.junit.internal.Scenario;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
-import io.nonet.topology.versions.internal.VersionRange;
 import io.nonet.topology.Versions;
+import io.nonet.topology.versions.internal.VersionRange;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Arrays;

@@ -1,6 +1,5 @@
 package io.nonet.cluster.internal.evidence;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,6 +10,7 @@ import io.nonet.client.nomad.Evaluation;
 import io.nonet.cluster.internal.evidence.ClusterState.FailingCheck;
 import io.nonet.cluster.internal.evidence.ClusterState.Scoped;
 import io.nonet.cluster.internal.evidence.TaskLogs.Log;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cluster.testing.PartialMachine;
 import io.nonet.cluster.testing.StandingCluster;
 import io.nonet.observe.FaultStage;
@@ -125,7 +125,8 @@ class EvidenceTest {
 
         RunningCluster off = StandingCluster.of(folder, Off::new);
 
-assertThat(Evidence.of(off, off.directory(), off.machines(), off.systems(), List.of()).summary())
+        assertThat(Evidence.of(off, off.directory(), off.machines(), off.systems(), List.of())
+                        .summary())
                 .anyMatch(line -> line.startsWith("- Nomad has no leader: nomad-server-0 does not respond"))
                 .anyMatch(line -> line.startsWith("- Could not read "))
                 .noneMatch(line -> line.contains("Nothing is amiss") || line.contains("no allocations"));

@@ -1,19 +1,19 @@
 package io.nonet.cluster.internal.launch;
 
-import io.nonet.cluster.internal.HostSpeed;
-import io.nonet.cluster.internal.running.ReadinessCheck;
-import io.nonet.cluster.internal.ClusterDirectory;
-import io.nonet.cluster.internal.Machine;
-import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.cluster.NotReadyException;
-import io.nonet.cluster.Service;
-import io.nonet.cluster.MachineException;
-import io.nonet.cluster.ExecResult;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nonet.cluster.ExecResult;
+import io.nonet.cluster.MachineException;
+import io.nonet.cluster.NotReadyException;
+import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.HostSpeed;
+import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.running.ReadinessCheck;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cluster.testing.PartialMachine;
 import io.nonet.cluster.testing.StandingCluster;
 import io.nonet.docker.internal.DockerProvisioner;
@@ -129,14 +129,14 @@ class BootTest {
     private static Boot boot(Topology topology, String status) {
         AtomicLong nanos = new AtomicLong();
         RunningCluster cluster = new RunningCluster(
-                        topology,
-                        DockerProvisioner.connect(),
-                        topology.nodes().stream()
-                                .<Machine>map(node -> new Supervised(node, status))
-                                .toList(),
-                        ClusterDirectory.of(Path.of("nowhere"), topology.name()),
-                        new Timeline(Clock.systemUTC(), () -> nanos.addAndGet(1_000_000_000)),
-                        () -> {});
+                topology,
+                DockerProvisioner.connect(),
+                topology.nodes().stream()
+                        .<Machine>map(node -> new Supervised(node, status))
+                        .toList(),
+                ClusterDirectory.of(Path.of("nowhere"), topology.name()),
+                new Timeline(Clock.systemUTC(), () -> nanos.addAndGet(1_000_000_000)),
+                () -> {});
         return new Boot(cluster);
     }
 

@@ -1,18 +1,18 @@
 package io.nonet.cluster.internal.launch;
 
-import io.nonet.cluster.testing.SilentLaunch;
-import io.nonet.cluster.internal.Provisioner;
-import io.nonet.cluster.internal.Lease;
-import io.nonet.cluster.internal.ProvisionedCluster;
-import io.nonet.cluster.internal.Owner;
-import io.nonet.cluster.internal.ClusterDirectory;
-import io.nonet.cluster.internal.Machine;
-import io.nonet.cluster.EnvironmentUnusableException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.Lease;
+import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.Owner;
+import io.nonet.cluster.internal.ProvisionedCluster;
+import io.nonet.cluster.internal.Provisioner;
 import io.nonet.cluster.testing.PartialMachine;
 import io.nonet.cluster.testing.PartialProvisioner;
+import io.nonet.cluster.testing.SilentLaunch;
 import io.nonet.observe.Timeline;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
@@ -51,10 +51,10 @@ class ClusterLauncherTest {
         timeline.addListener(seen -> {
             throw full;
         });
-        ExistingClusters launcher = new ExistingClusters(
-                provisioner, Clock.systemUTC(), folder);
+        ExistingClusters launcher = new ExistingClusters(provisioner, Clock.systemUTC(), folder);
 
-        assertThatThrownBy(() -> SilentLaunch.launch(launcher, Topology.nineNodes(), LaunchRequest.Purpose.KEPT, Duration.ofMinutes(1), timeline))
+        assertThatThrownBy(() -> SilentLaunch.launch(
+                        launcher, Topology.nineNodes(), LaunchRequest.Purpose.KEPT, Duration.ofMinutes(1), timeline))
                 .isSameAs(full);
         assertThat(provisioner.destroyed).containsExactly("nonet");
     }
@@ -65,8 +65,7 @@ class ClusterLauncherTest {
             throw new EnvironmentUnusableException("It is in use.", "Look.");
         }));
         provisioner.leftovers.add(new Provisioner.Leftover("cluster killed", () -> provisioner.destroy("killed")));
-        ExistingClusters launcher = new ExistingClusters(
-                provisioner, Clock.systemUTC(), folder);
+        ExistingClusters launcher = new ExistingClusters(provisioner, Clock.systemUTC(), folder);
         List<String> told = new ArrayList<>();
 
         launcher.removeLeftovers(told::add);
@@ -76,7 +75,12 @@ class ClusterLauncherTest {
                         line -> assertThat(line).contains("cluster killed"));
 
         provisioner.destroyed.clear();
-        assertThatThrownBy(() -> SilentLaunch.launch(launcher, Topology.nineNodes(), LaunchRequest.Purpose.KEPT, Duration.ofMinutes(1), Timeline.start(Clock.systemUTC())))
+        assertThatThrownBy(() -> SilentLaunch.launch(
+                        launcher,
+                        Topology.nineNodes(),
+                        LaunchRequest.Purpose.KEPT,
+                        Duration.ofMinutes(1),
+                        Timeline.start(Clock.systemUTC())))
                 .isInstanceOf(UnsupportedOperationException.class);
         assertThat(provisioner.destroyed).containsExactly("killed", "nonet");
     }
@@ -95,8 +99,7 @@ class ClusterLauncherTest {
                 .<Machine>map(node -> new RecordingMachine(node, written))
                 .toList();
 
-        ExistingClusters launcher = new ExistingClusters(
-                provisioner, Clock.systemUTC(), folder);
+        ExistingClusters launcher = new ExistingClusters(provisioner, Clock.systemUTC(), folder);
         assertThat(lease.renewed()).isEqualTo(lease);
         directory.writeVersions(topology.withVersion(Agent.NOMAD, "1.7.7"));
         launcher.renew(new ProvisionedCluster("old", Optional.of(topology), Optional.of(lease), machines, true));

@@ -1,11 +1,11 @@
 package io.nonet.cluster.internal.reset;
 
-import io.nonet.cluster.internal.Workarounds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.TestingAgent;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.NomadClient;
+import io.nonet.cluster.internal.Workarounds;
 import io.nonet.observe.Timeline;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;

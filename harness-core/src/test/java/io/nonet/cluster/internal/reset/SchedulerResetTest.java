@@ -1,12 +1,12 @@
 package io.nonet.cluster.internal.reset;
 
-import io.nonet.cluster.internal.AgentTimers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.TestingAgent;
 import io.nonet.client.internal.Json;
 import io.nonet.client.nomad.NomadClient;
+import io.nonet.cluster.internal.AgentTimers;
 import io.nonet.topology.Agent;
 import java.io.IOException;
 import java.util.List;

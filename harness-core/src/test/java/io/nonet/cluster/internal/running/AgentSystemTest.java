@@ -1,14 +1,14 @@
 package io.nonet.cluster.internal.running;
 
-import io.nonet.cluster.internal.NamedNode;
-import io.nonet.cluster.NoAgreedLeaderException;
-import io.nonet.cluster.MachineException;
-import io.nonet.cluster.EnvironmentUnusableException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.nonet.client.RaftStatistics;
 import io.nonet.client.ServerHealth;
+import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.MachineException;
+import io.nonet.cluster.NoAgreedLeaderException;
+import io.nonet.cluster.internal.NamedNode;
 import io.nonet.cluster.testing.PartialMachine;
 import io.nonet.cluster.testing.StandingCluster;
 import io.nonet.topology.Agent;
@@ -146,7 +146,17 @@ class AgentSystemTest {
     /** Three servers that answer with the values of the test. */
     private final class TestingSystem extends AgentSystem {
         TestingSystem(RunningCluster cluster) {
-            super(cluster, cluster.directory(), cluster.machines(), cluster.outages(), cluster.credentials(), cluster.reports(), Agent.CONSUL, new ConsulControl(cluster, cluster.machines(), cluster.credentials()), new SeenLeaders(), (_, _) -> false);
+            super(
+                    cluster,
+                    cluster.directory(),
+                    cluster.machines(),
+                    cluster.outages(),
+                    cluster.credentials(),
+                    cluster.reports(),
+                    Agent.CONSUL,
+                    new ConsulControl(cluster, cluster.machines(), cluster.credentials()),
+                    new SeenLeaders(),
+                    (_, _) -> false);
         }
 
         @Override

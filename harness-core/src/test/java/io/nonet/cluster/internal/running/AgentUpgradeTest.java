@@ -1,20 +1,20 @@
 package io.nonet.cluster.internal.running;
 
-import io.nonet.cluster.internal.VersionCheck;
-import io.nonet.cluster.internal.Lease;
-import io.nonet.cluster.internal.ProvisionedCluster;
-import io.nonet.cluster.internal.Owner;
-import io.nonet.cluster.internal.ClusterDirectory;
-import io.nonet.cluster.NotReadyException;
-import io.nonet.cluster.Service;
-import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.cluster.ExecResult;
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.client.UnexpectedAnswerException;
+import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.ExecResult;
+import io.nonet.cluster.NotReadyException;
+import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.Lease;
+import io.nonet.cluster.internal.Owner;
+import io.nonet.cluster.internal.ProvisionedCluster;
+import io.nonet.cluster.internal.VersionCheck;
 import io.nonet.cluster.testing.PartialMachine;
 import io.nonet.cluster.testing.StandingCluster;
 import io.nonet.topology.Agent;
@@ -220,7 +220,21 @@ class AgentUpgradeTest {
     }
 
     private static void upgrade(RunningCluster cluster, String version) {
-        new AgentUpgrade(cluster, cluster.directory(), cluster.currentTopology(), cluster.machines(), cluster.outages(), cluster.credentials(), cluster.reports(), cluster.systems(), cluster.procedure(), NODE, Agent.CONSUL, version, Duration.ofSeconds(1)).run();
+        new AgentUpgrade(
+                        cluster,
+                        cluster.directory(),
+                        cluster.currentTopology(),
+                        cluster.machines(),
+                        cluster.outages(),
+                        cluster.credentials(),
+                        cluster.reports(),
+                        cluster.systems(),
+                        cluster.procedure(),
+                        NODE,
+                        Agent.CONSUL,
+                        version,
+                        Duration.ofSeconds(1))
+                .run();
     }
 
     private RunningCluster cluster() {

@@ -1,10 +1,10 @@
 package io.nonet.cluster.internal.running;
 
-import io.nonet.cluster.internal.NodeNames;
-import io.nonet.cluster.internal.ServiceControl;
-import io.nonet.cluster.Service;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.NodeNames;
+import io.nonet.cluster.internal.ServiceControl;
 import io.nonet.cluster.testing.PartialMachine;
 import io.nonet.cluster.testing.StandingCluster;
 import io.nonet.topology.Agent;
@@ -117,7 +117,10 @@ class ClientReadinessTest {
                 (_, _, service) -> "run: agent: (pid 9) " + secondsUp.get(service[0]) + "s; run: log: (pid 8) 1s");
         RunningCluster cluster =
                 StandingCluster.of(topology, folder, node -> new Served(node, address, services), System::nanoTime);
-        return new NomadControl(cluster, cluster.directory(), cluster.machines(), cluster.credentials()).conditions().getFirst().problems();
+        return new NomadControl(cluster, cluster.directory(), cluster.machines(), cluster.credentials())
+                .conditions()
+                .getFirst()
+                .problems();
     }
 
     private String answer(String path) {

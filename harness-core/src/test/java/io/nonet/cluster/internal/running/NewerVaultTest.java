@@ -103,7 +103,8 @@ class NewerVaultTest {
 
     private ClusterVault vault() {
         URI address = URI.create("https://127.0.0.1:" + server.getPort());
-        RunningCluster cluster = StandingCluster.of(TOPOLOGY, folder, node -> new Served(node, address), System::nanoTime);
+        RunningCluster cluster =
+                StandingCluster.of(TOPOLOGY, folder, node -> new Served(node, address), System::nanoTime);
         cluster.directory()
                 .writeTokens(
                         Map.of(TokenNames.VAULT_OPERATOR, "a-root-token", TokenNames.NOMAD_IN_VAULT, "another-token"));

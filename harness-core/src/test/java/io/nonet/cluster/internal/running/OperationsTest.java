@@ -1,12 +1,12 @@
 package io.nonet.cluster.internal.running;
 
-import io.nonet.cluster.internal.UnfinishedOperation;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
+import io.nonet.cluster.internal.UnfinishedOperation;
 import io.nonet.cluster.testing.PartialMachine;
 import io.nonet.cluster.testing.StandingCluster;
 import io.nonet.topology.NodeSpec;

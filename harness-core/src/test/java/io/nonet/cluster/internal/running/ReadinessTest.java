@@ -1,6 +1,5 @@
 package io.nonet.cluster.internal.running;
 
-import io.nonet.cluster.MachineException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.AutopilotHealth;
@@ -8,6 +7,7 @@ import io.nonet.client.Member;
 import io.nonet.client.MemberStatus;
 import io.nonet.client.ServerHealth;
 import io.nonet.client.nomad.NodeStub;
+import io.nonet.cluster.MachineException;
 import io.nonet.cluster.testing.PartialMachine;
 import io.nonet.cluster.testing.StandingCluster;
 import io.nonet.observe.Observation.Step;
@@ -197,7 +197,13 @@ class ReadinessTest {
         cluster.recordOn(new Timeline(Clock.systemUTC(), nanos::get));
         seen = Map.of("consul-0", ALL, "consul-1", ALL, "consul-2", ALL);
         lastSeenByFirst = status;
-        RecoveryRepair help = new RecoveryRepair(cluster, cluster.reports(), cluster.systems(), cluster.procedure(), Duration.ofMinutes(1), () -> worksOtherwise);
+        RecoveryRepair help = new RecoveryRepair(
+                cluster,
+                cluster.reports(),
+                cluster.systems(),
+                cluster.procedure(),
+                Duration.ofMinutes(1),
+                () -> worksOtherwise);
 
         nanos.set(Duration.ofSeconds(seconds).toNanos());
         help.rejoin(List.of(system));
@@ -213,7 +219,10 @@ class ReadinessTest {
         List<String> renamed = List.of("consul-0", "consul-1", "other");
         seen = Map.of("consul-0", renamed, "consul-1", renamed, "consul-2", renamed);
 
-        assertThat(ReadinessCheck.gossipProblems(system)).singleElement().asString().contains("consul-2", "other");
+        assertThat(ReadinessCheck.gossipProblems(system))
+                .singleElement()
+                .asString()
+                .contains("consul-2", "other");
         assertThat(Gossip.of(system).needsJoin()).isFalse();
     }
 
@@ -221,7 +230,8 @@ class ReadinessTest {
     void withoutRepairNobodyJoinsAndTheRunSaysSoOnce() {
         seen = Map.of("consul-0", List.of("consul-0"), "consul-1", ALL, "consul-2", ALL);
         cluster.disableRepair();
-        RecoveryRepair help = new RecoveryRepair(cluster, cluster.reports(), cluster.systems(), cluster.procedure(), Duration.ZERO, () -> true);
+        RecoveryRepair help = new RecoveryRepair(
+                cluster, cluster.reports(), cluster.systems(), cluster.procedure(), Duration.ZERO, () -> true);
 
         help.rejoin(List.of(system));
         help.rejoin(List.of(system));
@@ -259,7 +269,17 @@ class ReadinessTest {
     /** The three Consul servers. Each sees the members that the test says. */
     private final class GossipingServers extends AgentSystem {
         GossipingServers(RunningCluster cluster) {
-            super(cluster, cluster.directory(), cluster.machines(), cluster.outages(), cluster.credentials(), cluster.reports(), Agent.CONSUL, new ConsulControl(cluster, cluster.machines(), cluster.credentials()), new SeenLeaders(), (_, _) -> false);
+            super(
+                    cluster,
+                    cluster.directory(),
+                    cluster.machines(),
+                    cluster.outages(),
+                    cluster.credentials(),
+                    cluster.reports(),
+                    Agent.CONSUL,
+                    new ConsulControl(cluster, cluster.machines(), cluster.credentials()),
+                    new SeenLeaders(),
+                    (_, _) -> false);
         }
 
         @Override

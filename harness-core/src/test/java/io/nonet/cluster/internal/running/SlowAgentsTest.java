@@ -1,9 +1,9 @@
 package io.nonet.cluster.internal.running;
 
-import io.nonet.cluster.MachineException;
-import io.nonet.cluster.ExecResult;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.cluster.ExecResult;
+import io.nonet.cluster.MachineException;
 import io.nonet.cluster.testing.PartialMachine;
 import io.nonet.cluster.testing.StandingCluster;
 import io.nonet.topology.Agent;
@@ -116,7 +116,17 @@ class SlowAgentsTest {
 
     private final class SlowSystem extends AgentSystem {
         SlowSystem() {
-            super(cluster, cluster.directory(), cluster.machines(), cluster.outages(), cluster.credentials(), cluster.reports(), Agent.CONSUL, new ConsulControl(cluster, cluster.machines(), cluster.credentials()), new SeenLeaders(), (_, _) -> false);
+            super(
+                    cluster,
+                    cluster.directory(),
+                    cluster.machines(),
+                    cluster.outages(),
+                    cluster.credentials(),
+                    cluster.reports(),
+                    Agent.CONSUL,
+                    new ConsulControl(cluster, cluster.machines(), cluster.credentials()),
+                    new SeenLeaders(),
+                    (_, _) -> false);
         }
 
         @Override

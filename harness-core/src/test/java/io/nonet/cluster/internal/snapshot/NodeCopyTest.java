@@ -1,9 +1,9 @@
 package io.nonet.cluster.internal.snapshot;
 
-import io.nonet.cluster.internal.NodeCopy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nonet.cluster.internal.NodeCopy;
 import io.nonet.observe.internal.OutputFile;
 import io.nonet.observe.internal.OutputFile.ForeignFileException;
 import io.nonet.topology.TopologyException;

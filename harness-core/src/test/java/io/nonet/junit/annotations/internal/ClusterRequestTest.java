@@ -1,12 +1,12 @@
 package io.nonet.junit.annotations.internal;
 
-import io.nonet.junit.internal.ClusterRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Keep;
 import io.nonet.junit.NonetTest;
+import io.nonet.junit.internal.ClusterRequest;
 import io.nonet.topology.Agent;
 import io.nonet.topology.ConfigurationFile;
 import io.nonet.topology.Driver;

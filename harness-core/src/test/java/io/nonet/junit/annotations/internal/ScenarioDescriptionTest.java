@@ -1,12 +1,12 @@
 package io.nonet.junit.annotations.internal;
 
-import io.nonet.junit.internal.Scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.junit.NonetTest;
+import io.nonet.junit.internal.Scenario;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;

@@ -3,8 +3,8 @@ package io.nonet.jobs.internal.edit;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.jobs.internal.outline.HclOutline;
-import io.nonet.topology.settings.internal.HclText;
 import io.nonet.support.internal.NearestWord;
+import io.nonet.topology.settings.internal.HclText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

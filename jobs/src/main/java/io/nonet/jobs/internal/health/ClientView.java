@@ -1,6 +1,5 @@
 package io.nonet.jobs.internal.health;
 
-import io.nonet.cluster.internal.Machines;
 import io.nonet.chaos.ActiveFault;
 import io.nonet.chaos.Chaos;
 import io.nonet.chaos.Fault;
@@ -14,6 +13,7 @@ import io.nonet.client.nomad.TaskState;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.jobs.internal.model.EventType;
 import io.nonet.jobs.internal.model.JobModel;
@@ -33,7 +33,7 @@ import java.util.Set;
  */
 public final class ClientView {
     private final Cluster cluster;
-private final Machines machines;
+    private final Machines machines;
     private final JobModel job;
     private final List<Fault> faults;
     /** By node; empty for a machine that is off or gone. It has only the nodes that it has looked at. */
@@ -41,7 +41,8 @@ private final Machines machines;
 
     /** Looks at the machines of those allocations that have not ended by their clients' own word. */
     public ClientView(Cluster cluster, Machines machines, JobModel job, List<Allocation> allocations) {
-        this.cluster = cluster; this.machines = machines;
+        this.cluster = cluster;
+        this.machines = machines;
         this.job = job;
         this.faults =
                 Chaos.on(cluster).active().stream().map(ActiveFault::fault).toList();

@@ -1,6 +1,5 @@
 package io.nonet.jobs.internal.health;
 
-import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.Deployment;
 import io.nonet.client.nomad.Evaluation;
@@ -12,6 +11,7 @@ import io.nonet.client.nomad.PlacementFailure;
 import io.nonet.client.nomad.TaskState;
 import io.nonet.cluster.Cluster;
 import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.JobReader;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;

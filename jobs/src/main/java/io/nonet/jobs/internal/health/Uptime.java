@@ -1,10 +1,10 @@
 package io.nonet.jobs.internal.health;
 
-import io.nonet.cluster.internal.LateChecks;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.TaskState;
 import io.nonet.client.nomad.TaskState.Event;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.LateChecks;
 import io.nonet.jobs.internal.model.EventType;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobModel;
@@ -81,8 +81,7 @@ public final class Uptime {
 
     /** Creates a tracker for a wait of the library. */
     public static Uptime forWait(JobModel job, Cluster cluster) {
-        return new Uptime(
-                job, cluster.timeline(), SHORTEST_RUN, Strategy.MIN_HEALTHY_TIME, canWatch(cluster));
+        return new Uptime(job, cluster.timeline(), SHORTEST_RUN, Strategy.MIN_HEALTHY_TIME, canWatch(cluster));
     }
 
     /** Takes Nomad's word for the checks of an allocation that it has marked as healthy, unless a task has restarted. */

@@ -1,12 +1,11 @@
 package io.nonet.jobs.internal.image;
 
-import io.nonet.cluster.internal.Machines;
-import io.nonet.junit.internal.FailureWords;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.docker.internal.ExportException;
 import io.nonet.docker.internal.HostImages;
@@ -16,6 +15,7 @@ import io.nonet.docker.internal.ImageTransfer;
 import io.nonet.docker.internal.PullError;
 import io.nonet.docker.internal.RegistryLogins;
 import io.nonet.docker.internal.StoreVolume;
+import io.nonet.junit.internal.FailureWords;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.internal.NoteType;
 import io.nonet.observe.internal.Notes;

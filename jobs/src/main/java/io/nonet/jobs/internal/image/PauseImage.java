@@ -1,7 +1,7 @@
 package io.nonet.jobs.internal.image;
 
-import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.image.internal.RecipeFiles;
 import io.nonet.topology.Driver;
@@ -22,7 +22,6 @@ public final class PauseImage {
         List<String> command = List.of("bash", "-c", RecipeFiles.text(SCRIPT));
         Parallel.forEach(
                 cluster.topology().nomadClients(Driver.DOCKER),
-                client -> machines.of(client)
-                        .run(Duration.ofMinutes(2), "cannot build the pause image", command));
+                client -> machines.of(client).run(Duration.ofMinutes(2), "cannot build the pause image", command));
     }
 }

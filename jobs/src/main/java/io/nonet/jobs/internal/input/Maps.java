@@ -1,7 +1,8 @@
 package io.nonet.jobs.internal.input;
 
-import java.util.Map;
 import java.util.LinkedHashMap;
+import java.util.Map;
+
 /** Combines maps. */
 public final class Maps {
     private Maps() {}

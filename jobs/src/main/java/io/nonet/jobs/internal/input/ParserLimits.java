@@ -1,9 +1,9 @@
 package io.nonet.jobs.internal.input;
 
-import java.util.function.BiFunction;
-import org.jspecify.annotations.Nullable;
 import io.nonet.topology.settings.internal.HclLexer;
 import io.nonet.topology.settings.internal.HclLexer.Dialect;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 
 /** Refuses files on which a parser would spend minutes, or all its memory. */
 public final class ParserLimits {
@@ -12,13 +12,16 @@ public final class ParserLimits {
 
     private final BiFunction<String, @Nullable Throwable, RuntimeException> refusal;
 
-/** @param refusal makes the exception for a wrong file, of a message and perhaps a cause */
-public ParserLimits(BiFunction<String, @Nullable Throwable, RuntimeException> refusal) { this.refusal = refusal; }
+    /** @param refusal makes the exception for a wrong file, of a message and perhaps a cause */
+    public ParserLimits(BiFunction<String, @Nullable Throwable, RuntimeException> refusal) {
+        this.refusal = refusal;
+    }
 
     public void requireSize(String file, long bytes) {
         if (bytes > LARGEST) {
             throw refusal.apply(
-                    file + ": expected at most 8 MB, found more. Put large data in a host volume or an artifact.", null);
+                    file + ": expected at most 8 MB, found more. Put large data in a host volume or an artifact.",
+                    null);
         }
     }
 
@@ -26,7 +29,8 @@ public ParserLimits(BiFunction<String, @Nullable Throwable, RuntimeException> re
     public void requireDepth(String file, String text) {
         if (HclLexer.tokens(text, Dialect.HCL2).anyMatch(token -> token.depth() > DEEPEST)) {
             throw refusal.apply(
-                    file + ": expected blocks and lists that are nested at most " + DEEPEST + " deep, found more", null);
+                    file + ": expected blocks and lists that are nested at most " + DEEPEST + " deep, found more",
+                    null);
         }
     }
 }

@@ -1,7 +1,5 @@
 package io.nonet.jobs.internal.input;
 
-import java.util.function.BiFunction;
-import org.jspecify.annotations.Nullable;
 import static io.nonet.client.internal.JsonNodes.forEachField;
 import static io.nonet.client.internal.JsonNodes.valuesOf;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -21,15 +19,19 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Reads files with Consul keys, Nomad variables or secrets. Messages never contain a value: it may be a secret. */
 public final class ValuesFile {
     private final BiFunction<String, @Nullable Throwable, RuntimeException> refusal;
 
-/** @param refusal makes the exception for a wrong file, of a message and perhaps a cause */
-public ValuesFile(BiFunction<String, @Nullable Throwable, RuntimeException> refusal) { this.refusal = refusal; }
+    /** @param refusal makes the exception for a wrong file, of a message and perhaps a cause */
+    public ValuesFile(BiFunction<String, @Nullable Throwable, RuntimeException> refusal) {
+        this.refusal = refusal;
+    }
 
     public Map<String, String> consulKeys(Path file) {
         String text = text(file);
@@ -40,8 +42,7 @@ public ValuesFile(BiFunction<String, @Nullable Throwable, RuntimeException> refu
         for (JsonNode entry : json(file, text)) {
             String key = entry.path("key").asText("");
             if (key.isEmpty()) {
-                throw refusal.apply(
-                        file + ": expected what consul kv export prints, found an entry without key", null);
+                throw refusal.apply(file + ": expected what consul kv export prints, found an entry without key", null);
             }
             keys.put(key, decoded(file, key, entry.path("value").asText("")));
         }
@@ -90,16 +91,19 @@ public ValuesFile(BiFunction<String, @Nullable Throwable, RuntimeException> refu
                     .allMatch(name -> !name.endsWith("/") && Engines.isPath(name.replaceAll("^/|/[^/]*$", "")))) {
                 throw refusal.apply(
                         file
-                                + ": expected only lines ENGINE/PATH/KEY=VALUE, such as kv/shop/db/password=…; a value of several lines needs JSON", null);
+                                + ": expected only lines ENGINE/PATH/KEY=VALUE, such as kv/shop/db/password=…; a value of several lines needs JSON",
+                        null);
             }
             return byPath(values);
         }
         Map<String, Map<String, String>> secrets = new LinkedHashMap<>();
         forEachField(json(file, text), (path, keys) -> {
             if (!keys.isObject() || !Engines.isPath(path) || valuesOf(keys).anyMatch(JsonNode::isContainerNode)) {
-                throw refusal.apply(file
-                        + ": expected paths with their keys and texts, such as {\"kv/shop/db\": {\"password\": \"…\"}}, found something else at "
-                        + path + "; nested values need --vault-setup", null);
+                throw refusal.apply(
+                        file
+                                + ": expected paths with their keys and texts, such as {\"kv/shop/db\": {\"password\": \"…\"}}, found something else at "
+                                + path + "; nested values need --vault-setup",
+                        null);
             }
             secrets.put(
                     path,
@@ -162,10 +166,12 @@ public ValuesFile(BiFunction<String, @Nullable Throwable, RuntimeException> refu
             return requireNonNullElse(Json.parse(text, JsonNode.class), NullNode.getInstance());
         } catch (JsonProcessingException e) {
             // Without the cause, which quotes the text.
-            throw refusal.apply(file + ": expected JSON, found a syntax error"
-                    + (e.getLocation() == null
-                            ? ""
-                            : " at line " + e.getLocation().getLineNr()), null);
+            throw refusal.apply(
+                    file + ": expected JSON, found a syntax error"
+                            + (e.getLocation() == null
+                                    ? ""
+                                    : " at line " + e.getLocation().getLineNr()),
+                    null);
         }
     }
 

@@ -1,11 +1,11 @@
 package io.nonet.jobs.internal.mistakes;
 
-import io.nonet.jobs.internal.template.TemplateValues;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.model.Origin;
 import io.nonet.jobs.internal.model.ServiceBlock;
+import io.nonet.jobs.internal.template.TemplateValues;
 import io.nonet.support.internal.VisibleText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -102,7 +102,8 @@ final class ClientNames {
             if (!image.matches("(?s).*[${\\[<%].*")
                     && (image.contains(" ")
                             || image.replaceFirst("^[^/]*[.:][^/]*/", "").matches("(?s)[^:@]*[A-Z][a-z][^/]*"))) {
-                found.add(Obstacle.at(block, 
+                found.add(Obstacle.at(
+                        block,
                         name + " has an image whose name has a space or a capital letter, which Docker refuses"));
             }
             check(block, name, "network_mode", config.path("network_mode").asText(), NETWORKS);
@@ -129,7 +130,9 @@ final class ClientNames {
     }
 
     private void unknown(Origin block, String owner, String what, String name, List<String> known) {
-        found.add(Obstacle.at(block, owner + " has the " + what + " \"" + VisibleText.of(name) + "\", which no client knows"
-                + Typos.suggestion(name, known)));
+        found.add(Obstacle.at(
+                block,
+                owner + " has the " + what + " \"" + VisibleText.of(name) + "\", which no client knows"
+                        + Typos.suggestion(name, known)));
     }
 }

@@ -1,11 +1,11 @@
 package io.nonet.jobs.internal.mistakes;
 
-import io.nonet.jobs.internal.template.TemplateValues;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.jobs.internal.model.Mounts;
 import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.model.Origin;
 import io.nonet.jobs.internal.model.TaskBlock;
+import io.nonet.jobs.internal.template.TemplateValues;
 import io.nonet.support.internal.VisibleText;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,7 +51,9 @@ final class Destinations {
                     && (FOLDER.matcher(path).matches()
                             || all.stream()
                                     .anyMatch(other -> inTask(other.path()).startsWith(path + "/")))) {
-                found.add(Obstacle.at(file.block(), file.what() + " of task " + task.name() + " is one file, and its destination "
+                found.add(Obstacle.at(
+                        file.block(),
+                        file.what() + " of task " + task.name() + " is one file, and its destination "
                                 + VisibleText.of(file.path()) + " is a folder; add the name of the file"));
             }
         }
@@ -88,8 +90,10 @@ final class Destinations {
 
     private void requireAbsolute(Origin block, String what, String path) {
         if (!path.matches("(?s)|([/\\\\$]|[a-zA-Z]:|" + TemplateValues.PLACEHOLDER + ").*")) {
-            found.add(Obstacle.at(block, "task " + task.name() + " has " + VisibleText.of(path) + " as " + what
-                    + ", but Docker needs an absolute path"));
+            found.add(Obstacle.at(
+                    block,
+                    "task " + task.name() + " has " + VisibleText.of(path) + " as " + what
+                            + ", but Docker needs an absolute path"));
         }
     }
 }

@@ -1,9 +1,9 @@
 package io.nonet.jobs.internal.mistakes;
 
-import io.nonet.jobs.internal.template.TemplateValues;
 import static io.nonet.client.internal.JsonNodes.forEachField;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.nonet.jobs.internal.template.TemplateValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

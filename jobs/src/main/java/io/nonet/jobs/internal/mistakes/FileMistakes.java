@@ -1,6 +1,5 @@
 package io.nonet.jobs.internal.mistakes;
 
-import io.nonet.jobs.internal.template.TemplateValues;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.model.GroupBlock;
@@ -12,6 +11,7 @@ import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.model.TemplateBlock;
 import io.nonet.jobs.internal.template.GoTemplate;
 import io.nonet.jobs.internal.template.TemplateSyntax;
+import io.nonet.jobs.internal.template.TemplateValues;
 import io.nonet.support.internal.VisibleText;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
@@ -66,11 +66,13 @@ public final class FileMistakes {
             found.addAll(new PortLabels(group).inServices());
             group.tasks().stream()
                     .filter(task -> task.settings().get().hasEmptyImage())
-                    .forEach(task -> found.add(Obstacle.at(task.origin(), "task " + task.name() + " has an empty image, or one with an empty part")));
+                    .forEach(task -> found.add(Obstacle.at(
+                            task.origin(), "task " + task.name() + " has an empty image, or one with an empty part")));
             found.addAll(ClientNames.signalsIn(group, json));
             for (TemplateBlock template : group.templates()) {
                 inText(template.content().get())
-                        .ifPresent(mistake -> found.add(Obstacle.at(template.origin(), "the template for " + template.destination() + " " + mistake)));
+                        .ifPresent(mistake -> found.add(Obstacle.at(
+                                template.origin(), "the template for " + template.destination() + " " + mistake)));
             }
         }
         return found;
@@ -87,8 +89,9 @@ public final class FileMistakes {
                 String driver = "the driver \"" + VisibleText.of(task.driver()) + "\" of task " + task.name() + " ";
                 if (Typos.meant(task.driver(), DriverOptions.DRIVERS).isPresent()
                         || !task.driver().matches("[\\w.-]*")) {
-                    found.add(Obstacle.at(task.origin(), driver + "does not exist"
-                                    + Typos.suggestion(task.driver(), DriverOptions.DRIVERS)));
+                    found.add(Obstacle.at(
+                            task.origin(),
+                            driver + "does not exist" + Typos.suggestion(task.driver(), DriverOptions.DRIVERS)));
                 }
                 Origin block = task.settings().get().origin();
                 JsonNode config = json.at(block.pointer());

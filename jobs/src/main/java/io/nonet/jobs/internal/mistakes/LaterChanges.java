@@ -118,8 +118,7 @@ public final class LaterChanges {
     }
 
     private static boolean isLost(VersionFact fact, Topology topology) {
-        return !topology.namesVersion(Agent.NOMAD)
-                && fact.holdsFor(VersionFacts.newestRead(Agent.NOMAD));
+        return !topology.namesVersion(Agent.NOMAD) && fact.holdsFor(VersionFacts.newestRead(Agent.NOMAD));
     }
 
     private static boolean isGap(VersionFact fact, Topology topology) {
@@ -149,8 +148,9 @@ public final class LaterChanges {
     private List<Obstacle> words(Predicate<VersionFact> which, String link) {
         return found.entrySet().stream()
                 .filter(one -> which.test(one.getKey()))
-                .map(one -> Obstacle.at(one.getValue()
-                        .block(), one.getValue().what() + link + one.getKey().versions() + ", which "
+                .map(one -> Obstacle.at(
+                        one.getValue().block(),
+                        one.getValue().what() + link + one.getKey().versions() + ", which "
                                 + one.getKey().behaviour()))
                 .toList();
     }

@@ -8,9 +8,9 @@ import io.nonet.jobs.internal.outline.HclOutline;
 import io.nonet.observe.Finding;
 import io.nonet.observe.internal.NoteType;
 import io.nonet.topology.Agent;
+import io.nonet.topology.Versions;
 import io.nonet.topology.versions.internal.VersionFact;
 import io.nonet.topology.versions.internal.VersionFacts;
-import io.nonet.topology.Versions;
 import java.util.Arrays;
 import java.util.List;
 

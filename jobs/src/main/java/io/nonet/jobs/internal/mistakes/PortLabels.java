@@ -1,10 +1,10 @@
 package io.nonet.jobs.internal.mistakes;
 
-import io.nonet.jobs.internal.template.TemplateValues;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
+import io.nonet.jobs.internal.template.TemplateValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -31,7 +31,8 @@ final class PortLabels {
             }
             service.checks().stream()
                     .filter(check -> !check.type().equals("script") && lacks(check.port()))
-                    .forEach(check -> found.add(Obstacle.at(check.origin(), "a check of service " + service.name() + " has " + words(check.port()))));
+                    .forEach(check -> found.add(Obstacle.at(
+                            check.origin(), "a check of service " + service.name() + " has " + words(check.port()))));
         }
         return found;
     }

@@ -1,7 +1,5 @@
 package io.nonet.jobs.internal.mistakes;
 
-import io.nonet.jobs.internal.model.JobReader;
-import io.nonet.jobs.internal.template.TemplateValues;
 import static io.nonet.client.internal.JsonNodes.forEachField;
 
 import com.fasterxml.jackson.core.JsonPointer;
@@ -10,12 +8,14 @@ import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.edit.LeftOutValues;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.model.ObstacleList;
 import io.nonet.jobs.internal.model.Origin;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.outline.BlockLines;
+import io.nonet.jobs.internal.template.TemplateValues;
 import io.nonet.jobs.internal.values.Texts;
 import io.nonet.support.internal.VisibleText;
 import java.util.ArrayList;

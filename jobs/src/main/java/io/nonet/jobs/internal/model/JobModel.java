@@ -122,9 +122,9 @@ public record JobModel(
     public static List<Obstacle> askedBy(JobModel job) {
         return job.tasks().stream()
                 .filter(task -> !task.settings().get().privileges().areNone())
-                .map(task -> Obstacle.at(task.settings()
-                        .get()
-                        .origin(), "task " + task.name() + " "
+                .map(task -> Obstacle.at(
+                        task.settings().get().origin(),
+                        "task " + task.name() + " "
                                 + task.settings().get().privileges().lackConsent()))
                 .toList();
     }

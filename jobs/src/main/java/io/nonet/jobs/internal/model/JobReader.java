@@ -1,7 +1,7 @@
 package io.nonet.jobs.internal.model;
 
-import io.nonet.jobs.internal.outline.BlockLines;
 import io.nonet.client.nomad.JobSpec;
+import io.nonet.jobs.internal.outline.BlockLines;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -183,7 +183,6 @@ public final class JobReader {
         return known;
     }
 
-
     /** A job whose blocks have no file and no lines. */
     public static JobModel read(JobSpec spec) {
         return read(spec, "", "");
@@ -198,5 +197,4 @@ public final class JobReader {
         BlockLines lines = BlockLines.of(spec.json(), file.startsWith(Origin.NONETS_OWN) ? "" : text);
         return new JobReader(spec, pointer -> new Origin(pointer, file, lines.line(pointer))).job();
     }
-
 }

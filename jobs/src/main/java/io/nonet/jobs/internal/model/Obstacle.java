@@ -96,10 +96,8 @@ public record Obstacle(
         return text;
     }
 
-
     /** A reason in this block why its job cannot run. */
     public static Obstacle at(Origin origin, String statement) {
         return Obstacle.of(statement).prefixed(origin.locate("")).about(List.of(origin));
     }
-
 }

@@ -1,6 +1,5 @@
 package io.nonet.jobs.internal.model;
 
-
 /**
  * The location of a block of a job: its place in the job's JSON, and its file and line.
  *

@@ -165,10 +165,8 @@ public record ServiceBlock(
         return "service " + name;
     }
 
-
     /** Whether a lookup of this name, in Consul or in Nomad, finds the service. */
-public boolean isFoundBy(Lookup lookup) {
+    public boolean isFoundBy(Lookup lookup) {
         return isInNomad() == lookup.inNomad() && mayBeNamed(lookup.service());
     }
-
 }

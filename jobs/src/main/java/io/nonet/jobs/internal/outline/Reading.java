@@ -17,11 +17,10 @@ public record Reading(
         Optional<FileScope> scope,
         boolean isHcl1,
         Hidden<List<String>> secrets,
-        
+
         boolean isVersionChosen,
         boolean isOldVersion) {
-    public static final Reading USUAL =
-            new Reading(Optional.empty(), false, Hidden.of(List.of()), false, false);
+    public static final Reading USUAL = new Reading(Optional.empty(), false, Hidden.of(List.of()), false, false);
 
     public FileScope scopeOf(Path jobFile) {
         return scope.orElseGet(() -> FileScope.of(jobFile, Path.of("")));

@@ -1,6 +1,5 @@
 package io.nonet.jobs.internal.parse;
 
-import io.nonet.jobs.internal.input.ValuesFile;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -8,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.internal.Json;
 import io.nonet.docker.internal.RegistryLogin;
 import io.nonet.docker.internal.RegistryLogins;
+import io.nonet.jobs.internal.input.ValuesFile;
 import io.nonet.scenarios.workload.JobFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -38,7 +38,8 @@ public final class DockerLogin {
      */
     public static DockerLogin read(Path file) {
         String text = new ValuesFile(JobFileException::new).text(file);
-        JsonNode configuration = text.isBlank() ? Json.object() : new ValuesFile(JobFileException::new).json(file, text);
+        JsonNode configuration =
+                text.isBlank() ? Json.object() : new ValuesFile(JobFileException::new).json(file, text);
         if (!configuration.isObject()) {
             throw new JobFileException(
                     file + ": expected a JSON object, as docker login writes to ~/.docker/config.json");

@@ -1,19 +1,19 @@
 package io.nonet.jobs.internal.parse;
 
-import io.nonet.jobs.internal.template.TemplateValues;
-import java.util.HashMap;
-import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.jobs.internal.input.ValuesFile;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.nonet.jobs.internal.input.ValuesFile;
+import io.nonet.jobs.internal.template.TemplateValues;
 import io.nonet.jobs.internal.values.SecretValues;
 import io.nonet.observe.Redaction;
 import io.nonet.scenarios.workload.JobFile;
+import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.JobNeeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
@@ -103,10 +103,10 @@ public final class GivenValues {
         return known.redaction();
     }
 
-/** The variables {@code NOMAD_VAR_…} of this process, which Nomad's command would read. A job without a file gets none. */
-public static Map<String, String> environment(JobFile file) {
-Map<String, String> found = new HashMap<>(System.getenv());
-found.keySet().removeIf(variable -> file.path().isEmpty() || !variable.startsWith("NOMAD_VAR_"));
-return found;
-}
+    /** The variables {@code NOMAD_VAR_…} of this process, which Nomad's command would read. A job without a file gets none. */
+    public static Map<String, String> environment(JobFile file) {
+        Map<String, String> found = new HashMap<>(System.getenv());
+        found.keySet().removeIf(variable -> file.path().isEmpty() || !variable.startsWith("NOMAD_VAR_"));
+        return found;
+    }
 }

@@ -1,12 +1,12 @@
 package io.nonet.jobs.internal.parse;
 
-import io.nonet.scenarios.workload.JobFileException;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.internal.FileArchive;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.jobs.internal.outline.FileScope;
+import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.support.internal.FileErrors;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,11 +1,5 @@
 package io.nonet.jobs.internal.parse;
 
-import io.nonet.cluster.internal.running.AgentSystems;
-import io.nonet.cluster.internal.Machines;
-import io.nonet.cluster.internal.ClusterDirectory;
-import io.nonet.junit.internal.FailureWords;
-import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.scenarios.workload.JobFile;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -15,9 +9,15 @@ import io.nonet.client.nomad.JobPlan;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Machine;
-import io.nonet.support.internal.FileErrors;
+import io.nonet.cluster.internal.Machines;
+import io.nonet.cluster.internal.running.AgentSystems;
 import io.nonet.jobs.internal.input.ParserLimits;
+import io.nonet.junit.internal.FailureWords;
+import io.nonet.scenarios.workload.JobFile;
+import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.support.internal.FileErrors;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import java.util.List;
@@ -77,9 +77,11 @@ public final class JobParser {
         try {
             spec = parser.get();
         } catch (JobFileException e) {
-            throw JobRefusal.without(TemplateSigns.ofRefused(file, FailureWords.reason(e))
-                    .<JobFileException>map(template -> new JobRefusal(template, e))
-                    .orElseGet(() -> new NeededVersion(file.name(), topology).explain(e, file.hcl())), GivenValues.redaction(file));
+            throw JobRefusal.without(
+                    TemplateSigns.ofRefused(file, FailureWords.reason(e))
+                            .<JobFileException>map(template -> new JobRefusal(template, e))
+                            .orElseGet(() -> new NeededVersion(file.name(), topology).explain(e, file.hcl())),
+                    GivenValues.redaction(file));
         }
         TemplateSigns.ofParsed(file, spec).ifPresent(template -> {
             throw new JobRefusal(template.changing(text -> GivenValues.hide(file, text)));

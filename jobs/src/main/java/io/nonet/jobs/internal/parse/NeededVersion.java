@@ -1,7 +1,5 @@
 package io.nonet.jobs.internal.parse;
 
-import io.nonet.junit.internal.FailureWords;
-import io.nonet.scenarios.workload.JobFileException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.model.JobModel;
@@ -11,10 +9,12 @@ import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.model.TemplateBlock;
 import io.nonet.jobs.internal.outline.HclOutline;
 import io.nonet.jobs.internal.standin.PlaceholderTexts;
+import io.nonet.junit.internal.FailureWords;
+import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.topology.Agent;
+import io.nonet.topology.Topology;
 import io.nonet.topology.versions.internal.JobSetting;
 import io.nonet.topology.versions.internal.JobSetting.Kind;
-import io.nonet.topology.Topology;
 import io.nonet.topology.versions.internal.VersionFacts;
 import io.nonet.topology.versions.internal.VersionRange;
 import java.util.ArrayList;

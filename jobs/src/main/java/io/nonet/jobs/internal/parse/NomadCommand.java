@@ -1,15 +1,15 @@
 package io.nonet.jobs.internal.parse;
 
-import io.nonet.junit.internal.FailureWords;
-import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.scenarios.workload.JobFile;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.ShellWord;
+import io.nonet.jobs.internal.input.ValuesFile;
 import io.nonet.jobs.internal.outline.FileScope;
 import io.nonet.jobs.internal.outline.HclOutline;
 import io.nonet.jobs.internal.outline.ReadFiles;
-import io.nonet.jobs.internal.input.ValuesFile;
+import io.nonet.junit.internal.FailureWords;
+import io.nonet.scenarios.workload.JobFile;
+import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.topology.config.internal.MachineFile;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -63,7 +63,8 @@ final class NomadCommand {
             } catch (JobFileException e) {
                 refusals.add(e);
                 // Only Nomad can tell from where a computed path exists.
-                if (!named.contains(".") || JobFolder.missingIn(FailureWords.reason(e)).isEmpty()) {
+                if (!named.contains(".")
+                        || JobFolder.missingIn(FailureWords.reason(e)).isEmpty()) {
                     throw e;
                 }
             }
@@ -118,7 +119,8 @@ final class NomadCommand {
             for (Path values : file.variableFiles()) {
                 // Nomad tells HCL from JSON by the file's extension.
                 String copy = copyOf(number++);
-                String text = VariableFileText.without(file.variables().keySet(), new ValuesFile(JobFileException::new).text(values));
+                String text = VariableFileText.without(
+                        file.variables().keySet(), new ValuesFile(JobFileException::new).text(values));
                 files.add(new MachineFile(copy, text, 0600));
                 run.append(" -var-file ").append(ShellWord.quoted(copy));
             }

@@ -1,18 +1,18 @@
 package io.nonet.jobs.internal.parse;
 
-import io.nonet.jobs.internal.model.JobReader;
-import io.nonet.scenarios.workload.JobFile;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.model.TemplateBlock;
+import io.nonet.jobs.internal.model.TemplateLanguage;
 import io.nonet.jobs.internal.outline.HclOutline;
 import io.nonet.jobs.internal.render.Recipe;
-import io.nonet.jobs.internal.model.TemplateLanguage;
 import io.nonet.jobs.internal.render.TemplateLine;
+import io.nonet.scenarios.workload.JobFile;
 import io.nonet.topology.settings.internal.HclLexer;
 import io.nonet.topology.settings.internal.HclLexer.Dialect;
 import io.nonet.topology.settings.internal.HclLexer.Kind;

@@ -1,8 +1,8 @@
 package io.nonet.jobs.internal.parse;
 
-import io.nonet.jobs.internal.template.TemplateValues;
 import static java.util.Map.entry;
 
+import io.nonet.jobs.internal.template.TemplateValues;
 import io.nonet.topology.settings.internal.HclLexer;
 import io.nonet.topology.settings.internal.HclText;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.nonet.jobs.internal.placement;
 
-import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobEditor;
+import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.jobs.internal.model.PlacementRules;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;

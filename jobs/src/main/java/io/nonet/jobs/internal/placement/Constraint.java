@@ -21,7 +21,6 @@ public record Constraint(String left, String operator, String right) {
 
     public static final String POOL = "node.pool";
 
-
     public static final String DISTINCT_HOSTS = "distinct_hosts";
     public static final String DISTINCT_PROPERTY = "distinct_property";
 

@@ -17,7 +17,6 @@ record GoRegexp(String text) {
     /** How many different values there are at least, where any will do. */
     static final int VARIANTS = 50;
 
-
     private static final Pattern REPEAT = Pattern.compile("(\\d+),?}");
     /** Nested counts multiply the size of the compiled expression, and of its examples. */
     private static final double MOST_REPEATS = 100_000;

@@ -1,18 +1,18 @@
 package io.nonet.jobs.internal.prepare;
 
+import io.nonet.client.nomad.JobSpec;
+import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.JobReader;
+import io.nonet.jobs.internal.model.Obstacle;
+import io.nonet.jobs.internal.model.ObstacleList;
 import io.nonet.jobs.internal.parse.JobRefusal;
-import io.nonet.scenarios.workload.VaultNeeds;
+import io.nonet.jobs.internal.template.TemplateData;
+import io.nonet.jobs.internal.vault.JobSecrets;
+import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.JobNeeds;
 import io.nonet.scenarios.workload.MeshNeeds;
-import io.nonet.scenarios.workload.JobFile;
-import io.nonet.client.nomad.JobSpec;
-import io.nonet.jobs.internal.model.JobModel;
-import io.nonet.jobs.internal.model.Obstacle;
-import io.nonet.jobs.internal.model.ObstacleList;
-import io.nonet.jobs.internal.template.TemplateData;
-import io.nonet.jobs.internal.vault.JobSecrets;
+import io.nonet.scenarios.workload.VaultNeeds;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -106,7 +106,8 @@ public record AdaptedJob(
     JobFileException withWhatWasMadeUp(JobFileException refusal) {
         return substitutes.madeUp().isEmpty()
                 ? refusal
-                : new JobRefusal(JobRefusal.obstacle(refusal)
+                : new JobRefusal(
+                        JobRefusal.obstacle(refusal)
                                 .followedBy("\nThis is with Nonet's placeholders: "
                                         + String.join("; ", substitutes.madeUp())),
                         refusal);

@@ -1,6 +1,5 @@
 package io.nonet.jobs.internal.prepare;
 
-import io.nonet.topology.profiles.internal.AgentProfiles;
 import static io.nonet.topology.profiles.internal.ConsulAccess.DEFAULT_TOKEN;
 import static io.nonet.topology.profiles.internal.ConsulAccess.DNS_TOKEN;
 import static io.nonet.topology.profiles.internal.ConsulAccess.NOMADS_TOKEN;
@@ -17,8 +16,9 @@ import io.nonet.jobs.internal.outline.HclOutline;
 import io.nonet.jobs.internal.placement.Placement;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
-import io.nonet.topology.versions.internal.VersionFacts;
+import io.nonet.topology.profiles.internal.AgentProfiles;
 import io.nonet.topology.profiles.internal.ConsulAccess;
+import io.nonet.topology.versions.internal.VersionFacts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

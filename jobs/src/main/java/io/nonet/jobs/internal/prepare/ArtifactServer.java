@@ -1,15 +1,15 @@
 package io.nonet.jobs.internal.prepare;
 
-import java.util.UUID;
-import java.nio.file.Files;
-import java.io.IOException;
-import io.nonet.support.internal.FileErrors;
 import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.support.internal.FileErrors;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.UUID;
+
 /** Where the user's own artifacts are served on a client. */
 final class ArtifactServer {
     static final int PORT = 8475;
-
 
     private ArtifactServer() {}
 

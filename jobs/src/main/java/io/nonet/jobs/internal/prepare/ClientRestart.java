@@ -1,7 +1,5 @@
 package io.nonet.jobs.internal.prepare;
 
-import io.nonet.cluster.internal.Machines;
-import io.nonet.scenarios.workload.JobNeeds;
 import static io.nonet.scenarios.workload.Polling.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -11,12 +9,14 @@ import io.nonet.client.nomad.NodeStub;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.ShellWord;
 import io.nonet.jobs.internal.ClientAgent;
+import io.nonet.jobs.internal.parse.DockerLogin;
 import io.nonet.observe.internal.NoteType;
 import io.nonet.observe.internal.Notes;
-import io.nonet.jobs.internal.parse.DockerLogin;
+import io.nonet.scenarios.workload.JobNeeds;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Driver;
 import io.nonet.topology.NodeSpec;
@@ -93,9 +93,8 @@ public final class ClientRestart {
         machine.write(files);
         if (registry.isGiven() && cluster.topology().drivers(machine.node()).contains(Driver.DOCKER)) {
             if (registry.login().isPresent()) {
-                String plugins = cluster.topology().like().isPresent()
-                        ? NodeFiles.behaviour(Agent.NOMAD)
-                        : NodeFiles.NOMAD;
+                String plugins =
+                        cluster.topology().like().isPresent() ? NodeFiles.behaviour(Agent.NOMAD) : NodeFiles.NOMAD;
                 machine.run(
                         TIMEOUT,
                         "cannot give Nomad the registry credentials",

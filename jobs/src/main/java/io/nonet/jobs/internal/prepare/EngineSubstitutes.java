@@ -1,6 +1,5 @@
 package io.nonet.jobs.internal.prepare;
 
-import io.nonet.scenarios.workload.JobNeeds;
 import static io.nonet.client.internal.JsonNodes.valuesOf;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -9,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.jobs.internal.model.JobEditor;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
+import io.nonet.scenarios.workload.JobNeeds;
 import io.nonet.support.internal.VisibleText;
 import io.nonet.topology.Topology;
 import io.nonet.topology.internal.Egress;

@@ -1,13 +1,13 @@
 package io.nonet.jobs.internal.prepare;
 
-import io.nonet.cluster.internal.Machines;
-import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.jobs.internal.image.ClusterImages;
 import io.nonet.jobs.internal.image.MissingImageException;
 import io.nonet.jobs.internal.image.PauseImage;
+import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.jobs.internal.model.ProxyBlock;
 import io.nonet.topology.Driver;
 import io.nonet.topology.NodeSpec;
@@ -34,7 +34,8 @@ public final class EnvoyImages {
     /** Prepares the clients for the sidecars and gateways of one job. */
     public static void provide(Cluster cluster, Machines machines, JobSpec spec) {
         provide(
-                cluster, machines,
+                cluster,
+                machines,
                 JobReader.read(spec).proxies().stream()
                         .filter(ProxyBlock::runsInDocker)
                         .map(proxy -> proxy.image().get())

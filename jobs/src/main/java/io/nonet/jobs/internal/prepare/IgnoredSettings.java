@@ -1,19 +1,19 @@
 package io.nonet.jobs.internal.prepare;
 
-import io.nonet.jobs.internal.model.JobReader;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobEditor;
 import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.jobs.internal.model.Origin;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.model.Strategy;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.placement.Placement;
 import io.nonet.topology.Topology;
-import io.nonet.topology.versions.internal.VersionFacts;
 import io.nonet.topology.internal.Egress;
+import io.nonet.topology.versions.internal.VersionFacts;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

@@ -1,15 +1,15 @@
 package io.nonet.jobs.internal.prepare;
 
-import io.nonet.cluster.internal.Machines;
-import io.nonet.scenarios.workload.JobNeeds;
-import io.nonet.scenarios.workload.Polling;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.junit.Story;
 import io.nonet.observe.Observation;
+import io.nonet.scenarios.workload.JobNeeds;
+import io.nonet.scenarios.workload.Polling;
 import io.nonet.topology.Driver;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;

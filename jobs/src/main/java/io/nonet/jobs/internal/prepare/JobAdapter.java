@@ -1,49 +1,49 @@
 package io.nonet.jobs.internal.prepare;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.nonet.client.nomad.JobSpec;
+import io.nonet.jobs.internal.edit.NewerSyntax;
+import io.nonet.jobs.internal.mistakes.FileMistakes;
+import io.nonet.jobs.internal.mistakes.LaterChanges;
+import io.nonet.jobs.internal.mistakes.References;
+import io.nonet.jobs.internal.model.GroupBlock;
+import io.nonet.jobs.internal.model.JobEditor;
+import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.JobReader;
-import io.nonet.jobs.internal.template.TemplateValues;
+import io.nonet.jobs.internal.model.Obstacle;
+import io.nonet.jobs.internal.model.ObstacleList;
+import io.nonet.jobs.internal.outline.OwnBuilds;
+import io.nonet.jobs.internal.outline.Reading;
+import io.nonet.jobs.internal.parse.GivenValues;
+import io.nonet.jobs.internal.parse.JobFolder;
 import io.nonet.jobs.internal.parse.JobRefusal;
 import io.nonet.jobs.internal.parse.JobSource;
-import io.nonet.jobs.internal.parse.JobFolder;
-import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.jobs.internal.parse.NeededVersion;
-import io.nonet.scenarios.workload.JobNeeds;
 import io.nonet.jobs.internal.parse.TemplateSigns;
 import io.nonet.jobs.internal.parse.VariablePlaceholders;
-import io.nonet.scenarios.workload.JobFile;
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
-import java.util.regex.Pattern;
-import java.util.function.UnaryOperator;
-import java.util.function.Function;
-import java.util.List;
-import java.util.ArrayList;
-import io.nonet.topology.Versions;
-import io.nonet.topology.Topology;
-import io.nonet.topology.Agent;
-import io.nonet.jobs.internal.parse.GivenValues;
-import io.nonet.observe.internal.NoteType;
-import io.nonet.jobs.internal.vault.JobSecrets;
-import io.nonet.jobs.internal.template.TemplateData;
-import io.nonet.jobs.internal.standin.StandIns;
 import io.nonet.jobs.internal.standin.PlaceholderTexts;
-import io.nonet.jobs.internal.outline.Reading;
-import io.nonet.jobs.internal.outline.OwnBuilds;
-import io.nonet.jobs.internal.model.ObstacleList;
-import io.nonet.jobs.internal.model.Obstacle;
-import io.nonet.jobs.internal.model.JobModel;
-import io.nonet.jobs.internal.model.JobEditor;
-import io.nonet.jobs.internal.model.GroupBlock;
-import io.nonet.jobs.internal.mistakes.References;
-import io.nonet.jobs.internal.mistakes.LaterChanges;
-import io.nonet.jobs.internal.mistakes.FileMistakes;
-import io.nonet.jobs.internal.edit.NewerSyntax;
-import io.nonet.client.nomad.JobSpec;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.nonet.jobs.internal.standin.StandIns;
+import io.nonet.jobs.internal.template.TemplateData;
+import io.nonet.jobs.internal.template.TemplateValues;
+import io.nonet.jobs.internal.vault.JobSecrets;
+import io.nonet.observe.internal.NoteType;
+import io.nonet.scenarios.workload.JobFile;
+import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.scenarios.workload.JobNeeds;
+import io.nonet.topology.Agent;
+import io.nonet.topology.Topology;
+import io.nonet.topology.Versions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /** Parses a job file, and changes what would keep the job from running on one of Nonet's clusters. */
 public final class JobAdapter {
     private JobAdapter() {}
-
 
     /**
      * Reads a job.
@@ -54,7 +54,6 @@ public final class JobAdapter {
     public static AdaptedJob of(JobFile file, Function<JobFile, JobSpec> parser) {
         return JobAdapter.adapted(parse(file, parser, Rewrite.IF_REFUSED), UnaryOperator.identity());
     }
-
 
     /** Reads a job for a cluster of this topology. Unless a version was chosen, newer settings are left out or translated. */
     public static AdaptedJob of(JobFile file, Topology topology, Function<JobFile, JobSpec> parser) {
@@ -73,7 +72,6 @@ public final class JobAdapter {
                         JobAdapter.adapted(NeutralSubstitutes.ofVariables(job, topology), keptInside), topology);
     }
 
-
     /** When a file with newer syntax is rewritten. */
     private enum Rewrite {
         NEVER,
@@ -81,11 +79,12 @@ public final class JobAdapter {
         ALWAYS
     }
 
-
     /** @param keptInside replaces what the job's own tasks would use outside the cluster */
     private static AdaptedJob adapted(AdaptedJob adapted, UnaryOperator<AdaptedJob> keptInside) {
         AdaptedJob read = JobAdapter.withoutCsi(runnable(adapted));
-        AdaptedJob job = adapted.file().needs().standIns() ? JobAdapter.withStandIns(read) : keptInside.apply(JobAdapter.withOwnBuilds(read));
+        AdaptedJob job = adapted.file().needs().standIns()
+                ? JobAdapter.withStandIns(read)
+                : keptInside.apply(JobAdapter.withOwnBuilds(read));
         return new AdaptedJob(
                 job.file(),
                 job.spec(),
@@ -97,7 +96,6 @@ public final class JobAdapter {
                         .changing(text -> GivenValues.hide(adapted.file(), text))
                         .all());
     }
-
 
     /** Fills in what Nomad misses, until it parses the file or misses something else. */
     private static AdaptedJob parse(JobFile file, Function<JobFile, JobSpec> parser, Rewrite rewrite) {
@@ -112,7 +110,8 @@ public final class JobAdapter {
         while (true) {
             JobSpec spec;
             try {
-                spec = parser.apply(JobSource.of(JobSource.of(file).withText(hcl)).withReading(reading));
+                spec = parser.apply(
+                        JobSource.of(JobSource.of(file).withText(hcl)).withReading(reading));
             } catch (JobFileException e) {
                 String error = JobRefusal.reasonWithValues(e);
                 String older =
@@ -143,7 +142,8 @@ public final class JobAdapter {
                 if (filled.equals(hcl)) {
                     // Nomad's advice to use its old parser would only hide the error.
                     Obstacle reason = JobRefusal.obstacle(e).changing(text -> text.replaceFirst(".*-hcl1.*\\n", ""));
-                    throw new JobRefusal(unset.isEmpty()
+                    throw new JobRefusal(
+                            unset.isEmpty()
                                     ? reason
                                     : reason.followedBy("\nThis is with placeholders. "
                                             + Obstacles.ofUnset(unset).text()),
@@ -189,11 +189,9 @@ public final class JobAdapter {
         }
     }
 
-
     private static String withMadeUpFile(String hcl, String path) {
         return hcl.replaceAll("\\bfile\\(\\s*\"(?:\\./)?" + Pattern.quote(path) + "\"\\s*\\)", "\"# placeholder\"");
     }
-
 
     /** Refuses a job with a name that leads nowhere. Returns the caveats about those that may do no harm. */
     private static List<String> checkReferences(AdaptedJob job) {
@@ -202,12 +200,13 @@ public final class JobAdapter {
             return List.of("the names of its ports and secrets, which may depend on a variable without a value");
         }
         References references = new References(job.spec(), job.file().hcl());
-        if (!references.mistakes().isEmpty() && !JobSource.of(job.file()).reading().isOldVersion()) {
-            throw JobRefusal.without(job.refusal(new ObstacleList(references.mistakes())), GivenValues.redaction(job.file()));
+        if (!references.mistakes().isEmpty()
+                && !JobSource.of(job.file()).reading().isOldVersion()) {
+            throw JobRefusal.without(
+                    job.refusal(new ObstacleList(references.mistakes())), GivenValues.redaction(job.file()));
         }
         return references.caveats();
     }
-
 
     private static String rewritten(JobFile file, String hcl, List<NewerSyntax.Use> uses) {
         NewerSyntax syntax = new NewerSyntax(hcl);
@@ -219,14 +218,12 @@ public final class JobAdapter {
         return syntax.rewritten();
     }
 
-
     /** Nomad says if its old parser takes a file. That also takes a text with a wrong expression, by not evaluating it. */
     private static boolean isInHcl1(String hcl, String error) {
         return error.contains("-hcl1")
                 && !error.matches("(?is).*(function|undefined -?var).*")
                 && !hcl.matches("(?s).*\\$\\{(var\\.|local\\.|\\w+\\().*");
     }
-
 
     /** {@code nomad job inspect} also prints a job that was stopped. No cluster has a region whose name is no DNS label. Nomad forces no launch of a schedule that is off, or waits for a dispatch. */
     private static AdaptedJob runnable(AdaptedJob adapted) {
@@ -240,7 +237,8 @@ public final class JobAdapter {
             madeUp.add("the cluster's region in place of " + region);
             job.remove("Region");
         }
-        if (adapted.model().periodic()
+        if (adapted.model()
+                .periodic()
                 .filter(schedule -> adapted.model().parameters().isPresent() || !schedule.isEnabled())
                 .isPresent()) {
             madeUp.add("one launch in place of the schedule");
@@ -254,7 +252,6 @@ public final class JobAdapter {
                                 NoteType.NOT_RENDERED,
                                 TemplateSigns.doubt(adapted.model()).stream().toList())));
     }
-
 
     private static AdaptedJob withoutCsi(AdaptedJob adapted) {
         JobEditor editor = new JobEditor(adapted.spec());
@@ -281,7 +278,6 @@ public final class JobAdapter {
         return adapted.with(needs, editor.spec(), new Substitutes(false, madeUp, notChecked));
     }
 
-
     private static AdaptedJob withOwnBuilds(AdaptedJob adapted) {
         if (JobSource.of(adapted.file()).builds().equals(OwnBuilds.NONE)) {
             return adapted;
@@ -291,17 +287,19 @@ public final class JobAdapter {
         return adapted.with(adapted.file().needs(), changed, Substitutes.of(replacements.changes));
     }
 
-
     private static AdaptedJob withStandIns(AdaptedJob adapted) {
         List<Obstacle> mistakes = new FileMistakes(adapted.spec(), adapted.model(), false).inDrivers();
         if (!mistakes.isEmpty()) {
-            throw JobRefusal.without(adapted.refusal(new ObstacleList(mistakes)), GivenValues.redaction(adapted.file()));
+            throw JobRefusal.without(
+                    adapted.refusal(new ObstacleList(mistakes)), GivenValues.redaction(adapted.file()));
         }
-        StandIns standIns =
-                new StandIns(adapted.spec(), text -> !adapted.unset().isEmpty() && VariablePlaceholders.mayHaveMade(text, adapted.file().hcl()));
+        StandIns standIns = new StandIns(
+                adapted.spec(),
+                text -> !adapted.unset().isEmpty()
+                        && VariablePlaceholders.mayHaveMade(text, adapted.file().hcl()));
         AdaptedJob job = new AdaptedJob(adapted.file(), standIns.spec, adapted.substitutes(), List.of());
-        List<String> madeUp =
-                new ArrayList<>(adapted.unset().stream().map(PlaceholderTexts::variable).toList());
+        List<String> madeUp = new ArrayList<>(
+                adapted.unset().stream().map(PlaceholderTexts::variable).toList());
         madeUp.addAll(adapted.missingData());
         madeUp.addAll(standIns.changes);
         TemplateData data = job.model().templateData();
@@ -313,7 +311,8 @@ public final class JobAdapter {
                 .withConsulKeys(given.consulKeys())
                 .withNomadVariables(data.variables)
                 .withNomadVariables(given.nomadVariables());
-        JobSpec dispatchable = JobAdapter.withOptionalDispatch(job, 
+        JobSpec dispatchable = JobAdapter.withOptionalDispatch(
+                job,
                 new JobSecrets(standIns.spec, given.vault().secrets())
                         .withMadeUpAnswers(given.vault().setUp().isPresent(), madeUp::add));
         madeUp.addAll(adapted.missingSecrets(dispatchable));
@@ -325,7 +324,6 @@ public final class JobAdapter {
                         madeUp,
                         List.of("the application and the settings of its driver: stand-ins replace its tasks")));
     }
-
 
     private static JobSpec withOptionalDispatch(AdaptedJob adapted, JobSpec changed) {
         JobModel now = JobReader.read(changed);
@@ -343,5 +341,4 @@ public final class JobAdapter {
         });
         return editor.spec();
     }
-
 }

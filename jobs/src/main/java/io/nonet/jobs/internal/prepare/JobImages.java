@@ -1,15 +1,11 @@
 package io.nonet.jobs.internal.prepare;
 
-import io.nonet.cluster.internal.Machines;
-import io.nonet.jobs.internal.model.JobReader;
-import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.scenarios.workload.JobNeeds;
-import io.nonet.scenarios.workload.JobFile;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.Node;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.docker.internal.ImageName;
 import io.nonet.docker.internal.RegistryLogin;
 import io.nonet.jobs.internal.KeptData;
@@ -21,12 +17,16 @@ import io.nonet.jobs.internal.model.DriverSettings;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobEditor;
 import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.model.Variables;
+import io.nonet.jobs.internal.parse.DockerLogin;
 import io.nonet.jobs.internal.standin.StandIns;
 import io.nonet.observe.internal.NoteType;
 import io.nonet.observe.internal.Notes;
-import io.nonet.jobs.internal.parse.DockerLogin;
+import io.nonet.scenarios.workload.JobFile;
+import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.scenarios.workload.JobNeeds;
 import io.nonet.topology.Driver;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -38,12 +38,13 @@ import java.util.Set;
 /** Gets the images of a job's tasks onto the clients, and makes the job use these copies. */
 final class JobImages {
     private final Cluster cluster;
-private final Machines machines;
+    private final Machines machines;
     private final JobFile file;
     private final Set<ImageName> provided = new HashSet<>();
 
     private JobImages(Cluster cluster, Machines machines, JobFile file) {
-        this.cluster = cluster; this.machines = machines;
+        this.cluster = cluster;
+        this.machines = machines;
         this.file = file;
     }
 

@@ -1,26 +1,26 @@
 package io.nonet.jobs.internal.prepare;
 
-import io.nonet.jobs.internal.model.JobReader;
-import io.nonet.jobs.internal.parse.JobRefusal;
-import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.jobs.internal.parse.NeededVersion;
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
-import java.util.Optional;
-import java.util.List;
-import java.util.ArrayList;
-import io.nonet.topology.Topology;
-import io.nonet.topology.Agent;
-import io.nonet.jobs.internal.parse.GivenValues;
-import io.nonet.jobs.internal.refusals.Refusals;
-import io.nonet.jobs.internal.model.ObstacleList;
-import io.nonet.jobs.internal.model.Obstacle;
-import io.nonet.cluster.internal.Machine;
 import io.nonet.client.nomad.JobSpec;
+import io.nonet.cluster.internal.Machine;
+import io.nonet.jobs.internal.model.JobReader;
+import io.nonet.jobs.internal.model.Obstacle;
+import io.nonet.jobs.internal.model.ObstacleList;
+import io.nonet.jobs.internal.parse.GivenValues;
+import io.nonet.jobs.internal.parse.JobRefusal;
+import io.nonet.jobs.internal.parse.NeededVersion;
+import io.nonet.jobs.internal.refusals.Refusals;
+import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.topology.Agent;
+import io.nonet.topology.Topology;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /** Finds, without a cluster, what keeps a job from running on a topology. */
 public final class JobObstacles {
     private JobObstacles() {}
-
 
     /**
      * Checks that each {@linkplain JobFile#withArtifact file that it was given} replaces an artifact of one of these jobs.
@@ -31,18 +31,16 @@ public final class JobObstacles {
         OwnArtifacts.requireAllUsed(job, together);
     }
 
-
     /** What keeps its templates from being rendered with a new Vault. If there is a set-up script, only the cluster can tell. */
     public static List<String> obstaclesInNewVault(AdaptedJob job) {
         return job.substitutes().standIns() ? List.of() : Obstacles.ofMissing(job.missingSecrets(job.spec()));
     }
 
-
     /** Returns its substitutes, and the host volumes that one client of this topology would have for it. */
     public static Substitutes substitutesOn(AdaptedJob job, Topology topology) {
-        return job.substitutes().and(VolumeLayout.expected(topology, job).changing(text -> GivenValues.hide(job.file(), text)));
+        return job.substitutes()
+                .and(VolumeLayout.expected(topology, job).changing(text -> GivenValues.hide(job.file(), text)));
     }
-
 
     /**
      * What the agents of this topology would refuse of it, each with its line and the agents' setting. Empty unless the topology is like the
@@ -55,13 +53,13 @@ public final class JobObstacles {
         return new Refusals(
                         topology,
                         job.written(),
-                        JobReader.read(job.written(), job.file().name(), job.file().hcl()),
+                        JobReader.read(
+                                job.written(), job.file().name(), job.file().hcl()),
                         job.file().needs().sharing().keySet())
                 .all().stream()
                         .map(refusal -> refusal.changing(text -> GivenValues.hide(job.file(), text)))
                         .toList();
     }
-
 
     /**
      * All that keeps it from running on a cluster of this topology, each with a remedy. Its placement is not among that. The type of the
@@ -81,7 +79,6 @@ public final class JobObstacles {
         return new ObstacleList(found);
     }
 
-
     /**
      * Returns why the job is invalid in the form in which a cluster of this topology would get it. Empty also if that has the wrong
      * version, which is an obstacle.
@@ -89,7 +86,6 @@ public final class JobObstacles {
     public static Optional<String> invalidity(AdaptedJob job, Machine machine, Topology topology) {
         return errors(job, machine, topology).map(JobObstacles::eachInALine);
     }
-
 
     /**
      * Refuses an invalid job as a cluster of this topology would, but needs none.
@@ -104,7 +100,6 @@ public final class JobObstacles {
         });
     }
 
-
     private static Optional<String> errors(AdaptedJob job, Machine machine, Topology topology) {
         JobSpec fitted;
         try {
@@ -117,12 +112,10 @@ public final class JobObstacles {
         return JobValidation.errors(machine, fitted, isConfigured);
     }
 
-
     /** Nomad nests its lists of errors. The group and the task of such a list stay in the line of its first error. */
     private static String eachInALine(String errors) {
         return Stream.of(errors.replaceAll("\\d+ errors? occurred:\\s*\\* ", "").split("(?m)^\\s*\\* ", -1))
                 .map(error -> error.replaceAll("\\s+", " ").strip())
                 .collect(Collectors.joining("\n"));
     }
-
 }

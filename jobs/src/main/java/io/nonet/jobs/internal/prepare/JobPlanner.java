@@ -1,34 +1,34 @@
 package io.nonet.jobs.internal.prepare;
 
-import io.nonet.cluster.internal.Machines;
-import io.nonet.jobs.internal.parse.JobRefusal;
-import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.jobs.internal.parse.NeededVersion;
-import io.nonet.jobs.internal.parse.JobParser;
-import io.nonet.scenarios.workload.JobFile;
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
-import java.util.TreeSet;
-import java.util.Set;
-import java.util.Map;
-import java.util.List;
-import java.util.HashMap;
-import java.time.Duration;
-import io.nonet.observe.internal.Notes;
-import io.nonet.observe.internal.NoteType;
-import io.nonet.jobs.internal.placement.Placement;
-import io.nonet.jobs.internal.model.TaskBlock;
-import io.nonet.jobs.internal.model.JobModel;
-import io.nonet.jobs.internal.model.GroupBlock;
-import io.nonet.cluster.Cluster;
-import io.nonet.client.nomad.NodeStub;
-import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.JobPlan;
+import io.nonet.client.nomad.JobSpec;
+import io.nonet.client.nomad.NodeStub;
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.Machines;
+import io.nonet.jobs.internal.model.GroupBlock;
+import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.TaskBlock;
+import io.nonet.jobs.internal.parse.JobParser;
+import io.nonet.jobs.internal.parse.JobRefusal;
+import io.nonet.jobs.internal.parse.NeededVersion;
+import io.nonet.jobs.internal.placement.Placement;
+import io.nonet.observe.internal.NoteType;
+import io.nonet.observe.internal.Notes;
+import io.nonet.scenarios.workload.JobFile;
+import io.nonet.scenarios.workload.JobFileException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /** Asks Nomad where a job would run, and refuses one that the clients cannot take. It starts nothing. */
 final class JobPlanner {
     /** Even a task that sleeps takes half a percent of a core, for the Nomad processes beside it; the cluster needs the rest. */
     static final int MAX_PER_PROCESSOR = 150;
-
 
     private JobPlanner() {}
 
@@ -52,8 +52,7 @@ final class JobPlanner {
      *
      * @throws JobFileException if Nomad cannot place all allocations
      */
-    static Map<String, Integer> planAllocations(
-            Cluster cluster, AdaptedJob job, JobSpec spec, JobVolumes volumes) {
+    static Map<String, Integer> planAllocations(Cluster cluster, AdaptedJob job, JobSpec spec, JobVolumes volumes) {
         JobFile file = job.file();
         JobPlan plan;
         try {
@@ -73,7 +72,8 @@ final class JobPlanner {
             plan = JobParser.of(file).plan(cluster.nomad(), spec);
         }
         if (!isPlaceable(plan, job.model())) {
-            throw new JobRefusal(Placement.obstacle(spec, job.model(), plan.failedGroups()).prefixed(file.name() + ": "));
+            throw new JobRefusal(
+                    Placement.obstacle(spec, job.model(), plan.failedGroups()).prefixed(file.name() + ": "));
         }
 
         Map<String, Integer> counts = new HashMap<>();
@@ -132,16 +132,23 @@ final class JobPlanner {
                 .sum();
     }
 
-/**
- * Returns the number of allocations that each group will have.
- *
- * @throws JobFileException if Nomad cannot place them all, or the clients have too few processors for them
- */
-static Map<String, Integer> plan(Cluster cluster, Machines machines, AdaptedJob job, JobSpec spec, JobVolumes volumes) {
-Map<String, Integer> counts;
-try { counts = planAllocations(cluster, job, spec, volumes); } catch (JobFileException e) { throw job.withWhatWasMadeUp(e); }
-int count = counts.values().stream().mapToInt(Integer::intValue).sum();
-if (count > MAX_PER_PROCESSOR) { requireCapacity(job.file(), spec, count, processors(cluster, machines)); }
-return counts;
-}
+    /**
+     * Returns the number of allocations that each group will have.
+     *
+     * @throws JobFileException if Nomad cannot place them all, or the clients have too few processors for them
+     */
+    static Map<String, Integer> plan(
+            Cluster cluster, Machines machines, AdaptedJob job, JobSpec spec, JobVolumes volumes) {
+        Map<String, Integer> counts;
+        try {
+            counts = planAllocations(cluster, job, spec, volumes);
+        } catch (JobFileException e) {
+            throw job.withWhatWasMadeUp(e);
+        }
+        int count = counts.values().stream().mapToInt(Integer::intValue).sum();
+        if (count > MAX_PER_PROCESSOR) {
+            requireCapacity(job.file(), spec, count, processors(cluster, machines));
+        }
+        return counts;
+    }
 }

@@ -1,6 +1,5 @@
 package io.nonet.jobs.internal.prepare;
 
-import io.nonet.jobs.internal.model.JobReader;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.internal.Json;
@@ -10,6 +9,7 @@ import io.nonet.cluster.internal.Machine;
 import io.nonet.jobs.internal.model.CheckBlock;
 import io.nonet.jobs.internal.model.JobEditor;
 import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.topology.config.internal.MachineFile;
 import java.time.Duration;
 import java.util.List;

@@ -1,19 +1,19 @@
 package io.nonet.jobs.internal.prepare;
 
-import io.nonet.cluster.internal.Machines;
-import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.scenarios.workload.JobNeeds;
 import io.nonet.client.nomad.Nodes;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.FileArchive;
 import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.internal.NodeReset;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.jobs.internal.KeptData;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.Mounts;
-import io.nonet.support.internal.FileErrors;
+import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.scenarios.workload.JobNeeds;
 import io.nonet.scenarios.workload.JobNeeds.Sharing;
+import io.nonet.support.internal.FileErrors;
 import io.nonet.topology.HostVolume;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.config.internal.MachineFile;
@@ -57,7 +57,7 @@ final class JobVolumes {
             """;
 
     private final Cluster cluster;
-private final Machines machines;
+    private final Machines machines;
     private final JobNeeds needs;
     private final KeptData data;
     private final List<GroupBlock> groups;
@@ -68,7 +68,8 @@ private final Machines machines;
 
     private JobVolumes(Cluster cluster, Machines machines, AdaptedJob job, List<AdaptedJob> together, KeptData data) {
         this.data = data;
-        this.cluster = cluster; this.machines = machines;
+        this.cluster = cluster;
+        this.machines = machines;
         this.needs = job.file().needs();
         this.groups = job.model().groups();
         this.clients = cluster.topology().nomadClients();
@@ -82,7 +83,8 @@ private final Machines machines;
      * @param together the jobs that will run with it
      * @throws JobFileException if a folder cannot be read, or the clients cannot have a volume in the way that was asked for
      */
-    static JobVolumes provide(Cluster cluster, Machines machines, AdaptedJob job, List<AdaptedJob> together, KeptData data) {
+    static JobVolumes provide(
+            Cluster cluster, Machines machines, AdaptedJob job, List<AdaptedJob> together, KeptData data) {
         JobVolumes volumes = new JobVolumes(cluster, machines, job, together, data);
         boolean isConfigured = volumes.provideVolumes();
         volumes.providePaths();
@@ -200,8 +202,7 @@ private final Machines machines;
             List<String> command = Stream.concat(Stream.of("sh", "-c", NOTE_PATHS, "sh"), paths.stream())
                     .toList();
             Parallel.forEach(
-                    clients,
-                    client -> machines.of(client).run(TIMEOUT, "cannot note the job's paths", command));
+                    clients, client -> machines.of(client).run(TIMEOUT, "cannot note the job's paths", command));
         }
     }
 
@@ -236,9 +237,7 @@ private final Machines machines;
         if (!paths.isEmpty()) {
             List<String> command = Stream.concat(Stream.of("sh", "-c", MAKE_PATHS, "sh"), paths.stream())
                     .toList();
-            Parallel.map(
-                            clients,
-                            client -> machines.of(client).run(TIMEOUT, "cannot make the job's paths", command))
+            Parallel.map(clients, client -> machines.of(client).run(TIMEOUT, "cannot make the job's paths", command))
                     .stream()
                     .flatMap(String::lines)
                     .distinct()

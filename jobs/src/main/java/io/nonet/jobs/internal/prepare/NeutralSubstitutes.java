@@ -1,18 +1,18 @@
 package io.nonet.jobs.internal.prepare;
 
-import io.nonet.jobs.internal.model.JobReader;
-import io.nonet.scenarios.workload.JobNeeds;
-import io.nonet.jobs.internal.parse.VariablePlaceholders;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobEditor;
 import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.jobs.internal.model.PlacementRules;
 import io.nonet.jobs.internal.model.TaskBlock;
+import io.nonet.jobs.internal.parse.GivenValues;
+import io.nonet.jobs.internal.parse.VariablePlaceholders;
 import io.nonet.jobs.internal.placement.Constraint;
 import io.nonet.jobs.internal.refusals.ClientOffer;
 import io.nonet.observe.internal.NoteType;
-import io.nonet.jobs.internal.parse.GivenValues;
+import io.nonet.scenarios.workload.JobNeeds;
 import io.nonet.topology.Topology;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,5 @@
 package io.nonet.jobs.internal.prepare;
 
-import io.nonet.jobs.internal.parse.TemplateSigns;
-import io.nonet.scenarios.workload.MeshNeeds;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.Obstacle;
@@ -10,6 +8,8 @@ import io.nonet.jobs.internal.model.PortBlock;
 import io.nonet.jobs.internal.model.Privileges;
 import io.nonet.jobs.internal.model.ProxyBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
+import io.nonet.jobs.internal.parse.TemplateSigns;
+import io.nonet.scenarios.workload.MeshNeeds;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Driver;
 import io.nonet.topology.Topology;
@@ -51,9 +51,10 @@ final class Obstacles {
                 .findFirst()
                 .ifPresent(
                         service -> found.add(
-                                Obstacle.at(service.origin(), 
-                                                service
-                                                        + " registers in Consul, which this cluster lacks; launch it with Consul, or set provider = \"nomad\"")));
+                                Obstacle.at(
+                                        service.origin(),
+                                        service
+                                                + " registers in Consul, which this cluster lacks; launch it with Consul, or set provider = \"nomad\"")));
         for (GroupBlock group : model.groups()) {
             group.ports().stream()
                     .filter(PortBlock::isStatic)
@@ -65,10 +66,10 @@ final class Obstacles {
                                         .count()
                                 > 1) {
                             found.add(
-                                    Obstacle.at(ports.get(0)
-                                            .origin(), 
-                                                    "group " + group.name() + " has the static port " + number
-                                                            + " on several host networks, and a node has one address. --stand-ins moves it"));
+                                    Obstacle.at(
+                                            ports.get(0).origin(),
+                                            "group " + group.name() + " has the static port " + number
+                                                    + " on several host networks, and a node has one address. --stand-ins moves it"));
                         }
                     });
         }
@@ -149,7 +150,8 @@ final class Obstacles {
     /** The features that no cluster of Nonet has, each with what to remove. */
     static List<Obstacle> unsupported(JobModel job) {
         List<Obstacle> found = new ArrayList<>();
-        BiConsumer<Origin, String> add = (block, feature) -> found.add(Obstacle.at(block, "not supported in " + feature));
+        BiConsumer<Origin, String> add =
+                (block, feature) -> found.add(Obstacle.at(block, "not supported in " + feature));
         for (GroupBlock group : job.groups()) {
             String name = "group " + group.name() + ": ";
             group.networks().stream()

@@ -1,19 +1,19 @@
 package io.nonet.jobs.internal.prepare;
 
-import io.nonet.cluster.internal.Machines;
-import io.nonet.jobs.internal.parse.JobRefusal;
-import io.nonet.jobs.internal.parse.JobSource;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.FileArchive;
 import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.jobs.internal.model.ObstacleList;
 import io.nonet.jobs.internal.model.TaskBlock;
+import io.nonet.jobs.internal.parse.GivenValues;
+import io.nonet.jobs.internal.parse.JobRefusal;
+import io.nonet.jobs.internal.parse.JobSource;
 import io.nonet.junit.Story;
 import io.nonet.observe.internal.Notes;
-import io.nonet.jobs.internal.parse.GivenValues;
 import io.nonet.topology.config.internal.MachineFile;
 import java.io.IOException;
 import java.io.InputStream;
@@ -63,7 +63,9 @@ final class OwnArtifacts {
         for (Path file : JobSource.of(job.file()).builds().artifacts().values()) {
             if (downloads(job, file)) {
                 new Story(cluster.timeline())
-                        .step("copy " + file.getFileName() + " to the clients", () -> serve(cluster, machines, ArtifactServer.read(file)));
+                        .step(
+                                "copy " + file.getFileName() + " to the clients",
+                                () -> serve(cluster, machines, ArtifactServer.read(file)));
             }
         }
     }
@@ -71,12 +73,14 @@ final class OwnArtifacts {
     static void requireAllUsed(AdaptedJob job, List<AdaptedJob> together) {
         JobSource.of(job.file()).builds().artifacts().forEach((name, file) -> {
             if (!job.substitutes().standIns() && together.stream().noneMatch(other -> downloads(other, file))) {
-                throw JobRefusal.without(job.refusal(ObstacleList.ofTexts(List.of("no artifact or jar_path has '" + name
+                throw JobRefusal.without(
+                        job.refusal(ObstacleList.ofTexts(List.of("no artifact or jar_path has '" + name
                                 + "' in its name, so nothing would run " + file.getFileName() + "; its artifacts are "
                                 + artifacts(job)
                                         .map(TaskBlock.Artifact::fileName)
                                         .distinct()
-                                        .toList()))), GivenValues.redaction(job.file()));
+                                        .toList()))),
+                        GivenValues.redaction(job.file()));
             }
         });
     }

@@ -1,12 +1,12 @@
 package io.nonet.jobs.internal.prepare;
 
-import io.nonet.jobs.internal.model.JobReader;
-import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.scenarios.workload.JobFile;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.JobReader;
+import io.nonet.scenarios.workload.JobFile;
+import io.nonet.scenarios.workload.JobFileException;
 import java.util.Map;
 
 /**

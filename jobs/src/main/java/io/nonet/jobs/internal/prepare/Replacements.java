@@ -1,17 +1,17 @@
 package io.nonet.jobs.internal.prepare;
 
-import io.nonet.jobs.internal.model.JobReader;
-import io.nonet.jobs.internal.parse.JobSource;
-import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.scenarios.workload.JobFile;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.image.TaskImages;
 import io.nonet.jobs.internal.model.JobEditor;
 import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.jobs.internal.model.Mounts;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.parse.GivenValues;
+import io.nonet.jobs.internal.parse.JobSource;
+import io.nonet.scenarios.workload.JobFile;
+import io.nonet.scenarios.workload.JobFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,14 +1,14 @@
 package io.nonet.jobs.internal.prepare;
 
-import io.nonet.cluster.internal.running.ClusterVault;
-import io.nonet.jobs.internal.model.JobReader;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.vault.VaultClient;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.WorkloadIdentities;
+import io.nonet.cluster.internal.running.ClusterVault;
 import io.nonet.jobs.internal.model.JobEditor;
+import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.model.TemplateBlock;
 import io.nonet.jobs.internal.model.VaultBlock;
@@ -19,8 +19,8 @@ import io.nonet.jobs.internal.vault.Engines;
 import io.nonet.jobs.internal.vault.Engines.Secret;
 import io.nonet.jobs.internal.vault.TemplatedPolicy;
 import io.nonet.topology.Topology;
-import io.nonet.topology.versions.internal.VersionFacts;
 import io.nonet.topology.internal.VaultAccess;
+import io.nonet.topology.versions.internal.VersionFacts;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -43,7 +43,8 @@ import java.util.stream.Stream;
  * @param texts of the policies that the user gave
  * @param given the secrets that the user gave
  */
-record VaultPolicies(Cluster cluster, ClusterVault clusterVault, Engines engines, Map<String, String> texts, Set<Secret> given) {
+record VaultPolicies(
+        Cluster cluster, ClusterVault clusterVault, Engines engines, Map<String, String> texts, Set<Secret> given) {
     /** The first line of a policy to which other jobs may add. */
     private static final String MADE = "# Made by Nonet.";
 

@@ -1,11 +1,5 @@
 package io.nonet.jobs.internal.prepare;
 
-import io.nonet.cluster.internal.running.ClusterVault;
-import io.nonet.cluster.internal.Machines;
-import io.nonet.jobs.internal.template.TemplateValues;
-import io.nonet.scenarios.workload.VaultNeeds;
-import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.scenarios.workload.Polling;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.ApiException;
@@ -15,9 +9,13 @@ import io.nonet.client.vault.VaultClient;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.Machines;
+import io.nonet.cluster.internal.running.ClusterVault;
 import io.nonet.jobs.internal.KeptData;
 import io.nonet.jobs.internal.model.ObstacleList;
+import io.nonet.jobs.internal.parse.GivenValues;
 import io.nonet.jobs.internal.template.SecretRead;
+import io.nonet.jobs.internal.template.TemplateValues;
 import io.nonet.jobs.internal.values.Texts;
 import io.nonet.jobs.internal.vault.Engines;
 import io.nonet.jobs.internal.vault.Engines.Secret;
@@ -25,7 +23,9 @@ import io.nonet.jobs.internal.vault.JobSecrets;
 import io.nonet.junit.Story;
 import io.nonet.observe.internal.NoteType;
 import io.nonet.observe.internal.Notes;
-import io.nonet.jobs.internal.parse.GivenValues;
+import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.scenarios.workload.Polling;
+import io.nonet.scenarios.workload.VaultNeeds;
 import io.nonet.topology.config.internal.MachineFile;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,8 +48,8 @@ final class VaultSetUp {
     private static final String GUESSED = "mounted by Nonet for secrets that no template reads";
 
     private final Cluster cluster;
-private final Machines machines;
-private final ClusterVault clusterVault;
+    private final Machines machines;
+    private final ClusterVault clusterVault;
     private final VaultClient vault;
     private final AdaptedJob job;
     private final VaultNeeds needs;
@@ -58,7 +58,9 @@ private final ClusterVault clusterVault;
 
     private VaultSetUp(Cluster cluster, Machines machines, ClusterVault clusterVault, AdaptedJob job, KeptData data) {
         this.data = data;
-        this.cluster = cluster; this.machines = machines; this.clusterVault = clusterVault;
+        this.cluster = cluster;
+        this.machines = machines;
+        this.clusterVault = clusterVault;
         this.vault = cluster.vault().client();
         this.job = job;
         this.needs = job.file().needs().vault();
@@ -71,9 +73,17 @@ private final ClusterVault clusterVault;
      * @param fitted the job as it will run
      * @throws JobFileException if a template would wait in vain, or Vault refuses what the user gave
      */
-    static List<String> provide(Cluster cluster, Machines machines, ClusterVault clusterVault, AdaptedJob job, JobSpec fitted, KeptData data) {
+    static List<String> provide(
+            Cluster cluster,
+            Machines machines,
+            ClusterVault clusterVault,
+            AdaptedJob job,
+            JobSpec fitted,
+            KeptData data) {
         try {
-            return job.usesVault() ? new VaultSetUp(cluster, machines, clusterVault, job, data).provide(fitted) : List.of();
+            return job.usesVault()
+                    ? new VaultSetUp(cluster, machines, clusterVault, job, data).provide(fitted)
+                    : List.of();
         } catch (ApiException e) {
             throw e.status() == 400
                     ? new JobFileException(
@@ -97,7 +107,8 @@ private final ClusterVault clusterVault;
         }
         List<String> obstacles =
                 new ArrayList<>(Obstacles.ofMissing(secrets.missing(engines, secret -> secret.read(vault))));
-        obstacles.addAll(new VaultPolicies(cluster, clusterVault, engines, needs.policies(), given.keySet()).provide(fitted));
+        obstacles.addAll(
+                new VaultPolicies(cluster, clusterVault, engines, needs.policies(), given.keySet()).provide(fitted));
         if (!obstacles.isEmpty()) {
             throw job.refusal(ObstacleList.ofTexts(obstacles));
         }

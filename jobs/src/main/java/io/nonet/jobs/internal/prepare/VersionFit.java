@@ -1,21 +1,22 @@
 package io.nonet.jobs.internal.prepare;
 
-import io.nonet.jobs.internal.model.Obstacle;
-import io.nonet.jobs.internal.parse.JobRefusal;
-import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.jobs.internal.parse.NeededVersion;
-import io.nonet.jobs.internal.parse.JobParser;
-import io.nonet.scenarios.workload.JobFile;
-import java.util.function.Consumer;
-import java.util.Map;
-import io.nonet.topology.versions.internal.VersionFacts;
-import io.nonet.topology.Topology;
-import io.nonet.topology.Agent;
-import io.nonet.jobs.internal.placement.Placement;
-import io.nonet.jobs.internal.model.TaskBlock;
-import io.nonet.jobs.internal.model.JobModel;
-import io.nonet.jobs.internal.model.DriverSettings;
 import io.nonet.client.nomad.JobSpec;
+import io.nonet.jobs.internal.model.DriverSettings;
+import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.Obstacle;
+import io.nonet.jobs.internal.model.TaskBlock;
+import io.nonet.jobs.internal.parse.JobParser;
+import io.nonet.jobs.internal.parse.JobRefusal;
+import io.nonet.jobs.internal.parse.NeededVersion;
+import io.nonet.jobs.internal.placement.Placement;
+import io.nonet.scenarios.workload.JobFile;
+import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.topology.Agent;
+import io.nonet.topology.Topology;
+import io.nonet.topology.versions.internal.VersionFacts;
+import java.util.Map;
+import java.util.function.Consumer;
+
 /** Fits a job to the version of Nomad that a topology has. */
 final class VersionFit {
     private VersionFit() {}
@@ -61,7 +62,8 @@ final class VersionFit {
                                             + " docs/clusters.md says how")
                                     .formatted(
                                             task.name(), mode.getKey(), Placement.scheduler(topology), mode.getValue());
-                    throw new JobRefusal(Obstacle.at(settings.origin(), statement).prefixed(file.name() + ": "));
+                    throw new JobRefusal(
+                            Obstacle.at(settings.origin(), statement).prefixed(file.name() + ": "));
                 }
             }
         }

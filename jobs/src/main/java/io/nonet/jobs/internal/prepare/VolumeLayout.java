@@ -1,11 +1,11 @@
 package io.nonet.jobs.internal.prepare;
 
-import io.nonet.scenarios.workload.JobNeeds;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.Mounts;
 import io.nonet.jobs.internal.placement.ClientProperties;
 import io.nonet.jobs.internal.placement.VolumePlacement;
+import io.nonet.scenarios.workload.JobNeeds;
 import io.nonet.scenarios.workload.JobNeeds.Sharing;
 import io.nonet.topology.HostVolume;
 import io.nonet.topology.NodeSpec;

@@ -1,6 +1,5 @@
 package io.nonet.jobs.internal.refusals;
 
-import io.nonet.topology.profiles.internal.AgentProfiles;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.Origin;
@@ -15,10 +14,11 @@ import io.nonet.topology.ClientSettings;
 import io.nonet.topology.Driver;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
+import io.nonet.topology.internal.EffectiveSettings;
+import io.nonet.topology.profiles.internal.AgentProfiles;
+import io.nonet.topology.profiles.internal.WithheldSettings;
 import io.nonet.topology.settings.internal.AgentSetting;
 import io.nonet.topology.settings.internal.AgentSettings;
-import io.nonet.topology.internal.EffectiveSettings;
-import io.nonet.topology.profiles.internal.WithheldSettings;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -138,10 +138,8 @@ public final class ClientOffer {
         Optional<String> value = settings.text(key).or(() -> ClientProperties.usual(property));
         if (value.filter(text -> text.startsWith(WithheldSettings.MASK)).isPresent()) {
             // A running cluster no longer has the stated value.
-            Optional<String> stated = Optional.ofNullable(AgentProfiles.of(topology)
-                    .orElseThrow()
-                    .withheld(client)
-                    .get(key));
+            Optional<String> stated = Optional.ofNullable(
+                    AgentProfiles.of(topology).orElseThrow().withheld(client).get(key));
             return stated.filter(any -> !constraint.holds(stated)).map(any -> "their " + key + " has another value");
         }
         Optional<String> announced = value;

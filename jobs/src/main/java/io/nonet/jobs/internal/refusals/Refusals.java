@@ -1,11 +1,10 @@
 package io.nonet.jobs.internal.refusals;
 
-import io.nonet.jobs.internal.model.JobReader;
-import io.nonet.topology.profiles.internal.LikeNotes;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.model.ObstacleList;
 import io.nonet.jobs.internal.model.ServiceBlock;
@@ -16,6 +15,7 @@ import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import io.nonet.topology.internal.EffectiveSettings;
+import io.nonet.topology.profiles.internal.LikeNotes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -1,8 +1,8 @@
 package io.nonet.jobs.internal.relay;
 
-import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.stream.internal.LostException;
 import io.nonet.stream.internal.RemoteSockets;
 import io.nonet.stream.internal.Streams;

@@ -1,14 +1,14 @@
 package io.nonet.jobs.internal.running;
 
-import io.nonet.scenarios.workload.TrafficRequest;
-import java.util.stream.Collectors;
-import java.util.List;
-import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.ServiceBlock;
+import io.nonet.scenarios.workload.TrafficRequest;
+import java.util.List;
+import java.util.stream.Collectors;
+
 /** Finds the service of a job that a request is for. */
 final class ChosenService {
     private ChosenService() {}
-
 
     /**
      * The name of the job's service that it is for.
@@ -39,5 +39,4 @@ final class ChosenService {
         }
         return name;
     }
-
 }

@@ -1,6 +1,5 @@
 package io.nonet.jobs.internal.running;
 
-import io.nonet.cluster.internal.RepeatedWork;
 import io.nonet.client.ClientException;
 import io.nonet.client.consul.Answer;
 import io.nonet.client.consul.BlockingQuery;
@@ -8,6 +7,7 @@ import io.nonet.client.consul.Consistency;
 import io.nonet.client.consul.ConsulClient;
 import io.nonet.client.consul.ServiceInstance;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.RepeatedWork;
 import io.nonet.observe.Timeline;
 import io.nonet.scenarios.workload.Polling;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package io.nonet.jobs.internal.running;
 
-import io.nonet.scenarios.workload.AllocationHealth;
 import io.nonet.client.ClientException;
 import io.nonet.client.consul.HealthCheck;
 import io.nonet.client.consul.ServiceInstance;
@@ -8,6 +7,7 @@ import io.nonet.client.nomad.Allocation;
 import io.nonet.jobs.internal.health.ClientView;
 import io.nonet.jobs.internal.model.ProxyBlock;
 import io.nonet.jobs.internal.model.ServiceBlock;
+import io.nonet.scenarios.workload.AllocationHealth;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.internal.ConsulNames;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package io.nonet.jobs.internal.running;
 
-import io.nonet.scenarios.workload.AllocationHealth;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.Deployment;
 import io.nonet.client.nomad.Evaluation;
@@ -10,6 +9,7 @@ import io.nonet.jobs.internal.health.ClientView;
 import io.nonet.jobs.internal.health.JobVersion;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.placement.Placement;
+import io.nonet.scenarios.workload.AllocationHealth;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.versions.internal.VersionFacts;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package io.nonet.jobs.internal.running;
 
-import io.nonet.jobs.internal.model.JobReader;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.jobs.internal.model.Strategy;
 import java.time.Duration;
 import java.util.Optional;

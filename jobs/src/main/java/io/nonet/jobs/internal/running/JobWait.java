@@ -1,7 +1,5 @@
 package io.nonet.jobs.internal.running;
 
-import io.nonet.scenarios.workload.TaskEndedException;
-import io.nonet.scenarios.workload.Polling;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.client.ClientException;
@@ -15,8 +13,10 @@ import io.nonet.jobs.internal.health.StartBlocker;
 import io.nonet.jobs.internal.health.StartBlocker.Limit;
 import io.nonet.jobs.internal.model.EventType;
 import io.nonet.jobs.internal.model.GroupBlock;
-import io.nonet.observe.Timeline;
 import io.nonet.jobs.internal.running.StartWatch.StoppedTask;
+import io.nonet.observe.Timeline;
+import io.nonet.scenarios.workload.Polling;
+import io.nonet.scenarios.workload.TaskEndedException;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -180,7 +180,8 @@ public final class JobWait {
     }
 
     private Optional<SchedulerStall> isolatedCopy(JobState state) {
-        ClientView faults = ClientView.ofFaults(job.cluster(), job.cluster().machines(), state.version().model());
+        ClientView faults = ClientView.ofFaults(
+                job.cluster(), job.cluster().machines(), state.version().model());
         return state.allocations().stream()
                 .filter(one ->
                         withChecks && one.clientStatus().matches("lost|unknown") && !without.contains(one.nodeName()))

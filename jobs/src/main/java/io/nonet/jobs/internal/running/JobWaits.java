@@ -1,10 +1,5 @@
 package io.nonet.jobs.internal.running;
 
-import io.nonet.observe.Bound;
-import io.nonet.scenarios.workload.TaskEndedException;
-import io.nonet.scenarios.workload.AllocationHealth;
-import io.nonet.scenarios.workload.Polling;
-import io.nonet.scenarios.workload.TrafficRequest;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.client.nomad.Allocation;
@@ -18,7 +13,12 @@ import io.nonet.jobs.internal.health.Uptime;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.junit.Story;
+import io.nonet.observe.Bound;
 import io.nonet.observe.internal.Notes;
+import io.nonet.scenarios.workload.AllocationHealth;
+import io.nonet.scenarios.workload.Polling;
+import io.nonet.scenarios.workload.TaskEndedException;
+import io.nonet.scenarios.workload.TrafficRequest;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -41,12 +41,8 @@ public record JobWaits(SubmittedJob job, Limit limitBy) {
     public static final Bound HEALTHY =
             new Bound(2 * 30 + Polling.SOON.toSeconds(), "s", "2 × getAllocRetryIntv 30 s + 20 s for all else");
 
-
-
-
     /** Time limit for new allocations to get healthy. */
     public static final Duration GET_HEALTHY = Duration.ofSeconds(Math.round(HEALTHY.limit()));
-
 
     /** Nomad's default {@code progress_deadline}. */
     static final Duration LONG_LIMIT = Duration.ofMinutes(10);
@@ -69,9 +65,7 @@ public record JobWaits(SubmittedJob job, Limit limitBy) {
 
     /** A rollout takes the instances one after the other. */
     Duration healthLimit() {
-        int count = job.model().groups().stream()
-                .mapToInt(GroupBlock::count)
-                .sum();
+        int count = job.model().groups().stream().mapToInt(GroupBlock::count).sum();
         return RECOVERY_LIMIT
                 .plus(Uptime.forWait(job.model(), job.cluster()).limit())
                 .plus(new JobTimes(job.spec()).minHealthyTime().multipliedBy(count));
@@ -216,7 +210,8 @@ public record JobWaits(SubmittedJob job, Limit limitBy) {
             List<Allocation> running = state.allocations().stream()
                     .filter(one -> state.version().has(one) && one.isMeantToRunAndDoes())
                     .toList();
-            ClientView view = new ClientView(job.cluster(), job.cluster().machines(), state.version().model(), running);
+            ClientView view = new ClientView(
+                    job.cluster(), job.cluster().machines(), state.version().model(), running);
             Predicate<Allocation> runs =
                     one -> running.contains(one) && view.whyNotRunning(one).isEmpty();
             return state.allocations().stream()

@@ -1,6 +1,5 @@
 package io.nonet.jobs.internal.running;
 
-import io.nonet.scenarios.workload.Answered;
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobHistory;
@@ -8,6 +7,7 @@ import io.nonet.jobs.internal.model.EventType;
 import io.nonet.observe.FaultStage;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Timeline;
+import io.nonet.scenarios.workload.Answered;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package io.nonet.jobs.internal.running;
 
-import io.nonet.jobs.internal.relay.DialerSockets;
-import io.nonet.scenarios.workload.Answered;
-import io.nonet.scenarios.workload.TrafficRequest;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.jobs.internal.discovery.Instance;
+import io.nonet.jobs.internal.relay.DialerSockets;
 import io.nonet.jobs.internal.relay.Relay;
+import io.nonet.scenarios.workload.Answered;
+import io.nonet.scenarios.workload.TrafficRequest;
 import java.io.IOException;
 import java.net.Proxy;
 import java.time.Duration;

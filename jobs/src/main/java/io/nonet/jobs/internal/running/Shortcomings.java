@@ -1,18 +1,19 @@
 package io.nonet.jobs.internal.running;
 
-import io.nonet.client.nomad.NomadClient;
-import io.nonet.scenarios.workload.AllocationHealth;
-import java.util.stream.Collectors;
-import java.util.List;
-import java.util.ArrayList;
-import io.nonet.jobs.internal.model.ServiceBlock;
-import io.nonet.jobs.internal.model.ProxyBlock;
-import io.nonet.client.nomad.AllocationCheck;
-import io.nonet.client.nomad.Allocation;
 import io.nonet.client.consul.ServiceInstance;
+import io.nonet.client.nomad.Allocation;
+import io.nonet.client.nomad.AllocationCheck;
+import io.nonet.client.nomad.NomadClient;
+import io.nonet.jobs.internal.model.ProxyBlock;
+import io.nonet.jobs.internal.model.ServiceBlock;
+import io.nonet.scenarios.workload.AllocationHealth;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
 /** Finds what keeps an allocation from being healthy. */
 final class Shortcomings {
-private Shortcomings() {}
+    private Shortcomings() {}
 
     /**
      * Checks an allocation of a job.
@@ -82,7 +83,8 @@ private Shortcomings() {}
     }
 
     /** Missing and bad results of the checks that Nomad itself runs, for services of provider {@code nomad}. */
-    private static List<String> nomadShortcomings(NomadClient nomad, Allocation allocation, List<ServiceBlock> services) {
+    private static List<String> nomadShortcomings(
+            NomadClient nomad, Allocation allocation, List<ServiceBlock> services) {
         // A deployment waits for the same number.
         long expected = services.stream()
                 .filter(service -> service.group().equals(allocation.taskGroup()))

@@ -1,9 +1,5 @@
 package io.nonet.jobs.internal.running;
 
-import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.scenarios.workload.TaskEndedException;
-import io.nonet.scenarios.workload.AllocationHealth;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.nonet.client.ClientException;
@@ -20,6 +16,10 @@ import io.nonet.jobs.internal.model.EventType;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.vault.Engines;
+import io.nonet.scenarios.workload.AllocationHealth;
+import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.scenarios.workload.RunningJob;
+import io.nonet.scenarios.workload.TaskEndedException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -248,7 +248,8 @@ public final class StartWatch {
                 if (state.failed() || cannotStart) {
                     Optional<StartBlocker> blocker =
                             blocker(version.model(), state, ends(sameName, name), newest.taskGroup());
-                    TaskCauses.cause(state).ifPresent(event -> stopped.add(new StoppedTask(newest, name, event, blocker)));
+                    TaskCauses.cause(state)
+                            .ifPresent(event -> stopped.add(new StoppedTask(newest, name, event, blocker)));
                 }
             });
         }

@@ -1,11 +1,12 @@
 package io.nonet.jobs.internal.running;
 
-import java.util.Set;
-import io.nonet.jobs.internal.model.EventType;
-import java.util.Optional;
-import java.util.List;
-import io.nonet.client.nomad.TaskState.Event;
 import io.nonet.client.nomad.TaskState;
+import io.nonet.client.nomad.TaskState.Event;
+import io.nonet.jobs.internal.model.EventType;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
 /** Picks the event of a task that says why it does not run. */
 final class TaskCauses {
     /** Types of events that say why a task does not run. */
@@ -16,7 +17,6 @@ final class TaskCauses {
             EventType.TEMPLATE_WAITS,
             EventType.TEMPLATE_FAILED,
             EventType.NO_VAULT_TOKEN);
-
 
     private TaskCauses() {}
 

@@ -1,27 +1,27 @@
 package io.nonet.jobs.internal.running;
 
-import io.nonet.cluster.internal.Machines;
-import io.nonet.scenarios.workload.Answered;
-import io.nonet.scenarios.workload.ServiceTraffic;
-import io.nonet.scenarios.workload.TrafficRequest;
 import static io.nonet.scenarios.workload.Polling.READY_AGAIN;
 import static io.nonet.scenarios.workload.Polling.SOON;
 import static io.nonet.scenarios.workload.Polling.await;
 import static java.util.Objects.requireNonNull;
 
-import io.nonet.cluster.internal.RepeatedWork;
 import io.nonet.client.ClientException;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
+import io.nonet.cluster.internal.Machines;
+import io.nonet.cluster.internal.RepeatedWork;
 import io.nonet.cluster.internal.StalledConnectionError;
 import io.nonet.jobs.internal.discovery.Instance;
 import io.nonet.jobs.internal.discovery.NomadService;
 import io.nonet.jobs.internal.relay.Relay;
+import io.nonet.jobs.internal.running.ServiceClient.Target;
 import io.nonet.observe.Observation.Request;
 import io.nonet.observe.Outcome;
 import io.nonet.observe.Timeline;
-import io.nonet.jobs.internal.running.ServiceClient.Target;
+import io.nonet.scenarios.workload.Answered;
+import io.nonet.scenarios.workload.ServiceTraffic;
+import io.nonet.scenarios.workload.TrafficRequest;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -172,7 +172,8 @@ public final class TrafficSender implements ServiceTraffic {
         cluster.timeline().keepSecret(request.secrets());
         Instances instances = Instances.follow(cluster.consul(), service, cluster.timeline());
         TrafficSender traffic = inTurns(
-                cluster, machines,
+                cluster,
+                machines,
                 service,
                 request,
                 () -> instances.now().stream()
@@ -200,12 +201,14 @@ public final class TrafficSender implements ServiceTraffic {
         };
         lookUp.run();
         RepeatedWork polling = RepeatedWork.start(LOOKUP_PAUSE, List.of(lookUp));
-        return inTurns(cluster, machines, service, TrafficRequest.GET, () -> requireNonNull(passing.get()), polling::close);
+        return inTurns(
+                cluster, machines, service, TrafficRequest.GET, () -> requireNonNull(passing.get()), polling::close);
     }
 
     /** Starts clients that ask one instance after the other, through a relay to the cluster's network. */
     private static TrafficSender inTurns(
-            Cluster cluster, Machines machines,
+            Cluster cluster,
+            Machines machines,
             String service,
             TrafficRequest request,
             Supplier<List<Instance>> passing,
@@ -272,9 +275,8 @@ public final class TrafficSender implements ServiceTraffic {
                 answer.error()));
     }
 
-
-@Override
-public void awaitAnswers() {
+    @Override
+    public void awaitAnswers() {
         long begin = timeline.nanos();
         int needed = round.getAsInt();
         await(
@@ -290,9 +292,8 @@ public void awaitAnswers() {
                 .until(() -> Collections.disjoint(waiting.entrySet(), now.entrySet()));
     }
 
-
-@Override
-public Optional<String> outageLongerThan(Duration limit) {
+    @Override
+    public Optional<String> outageLongerThan(Duration limit) {
         Supplier<Optional<Outage>> tooLong = () -> Outage.in(requests()).stream()
                 .max(Comparator.comparing(Outage::length))
                 .filter(longest -> longest.length().compareTo(limit) > 0);
@@ -337,22 +338,19 @@ public Optional<String> outageLongerThan(Duration limit) {
         return found.map(outage -> new OutageWords(service, job, timeline).of(outage, lasts.test(outage), all));
     }
 
-
-@Override
-public long answeredUntil() {
+    @Override
+    public long answeredUntil() {
         long now = timeline.nanos();
         return waiting.values().stream().reduce(now, Math::min);
     }
 
-
-@Override
-public List<Answered> requests() {
+    @Override
+    public List<Answered> requests() {
         return List.copyOf(requests);
     }
 
-
-@Override
-public List<Answered> failures() {
+    @Override
+    public List<Answered> failures() {
         return requests.stream().filter(Answered::isFailure).toList();
     }
 
@@ -368,17 +366,15 @@ public List<Answered> failures() {
         return sorted.get((int) Math.ceil(share * sorted.size()) - 1);
     }
 
-
-@Override
-public long answersSince(long nanos) {
+    @Override
+    public long answersSince(long nanos) {
         return requests.stream()
                 .filter(answer -> !answer.isFailure() && answer.startNanos() > nanos)
                 .count();
     }
 
-
-@Override
-public long answersSince(long nanos, String beginning) {
+    @Override
+    public long answersSince(long nanos, String beginning) {
         return requests.stream()
                 .filter(answer -> !answer.isFailure()
                         && answer.startNanos() > nanos
@@ -386,9 +382,8 @@ public long answersSince(long nanos, String beginning) {
                 .count();
     }
 
-
-@Override
-public void close() {
+    @Override
+    public void close() {
         try (sending) {
             if (!isClosed && !Thread.currentThread().isInterrupted()) {
                 cutShort = changes.flatMap(ChangesUnderWay::underWay);
@@ -401,11 +396,13 @@ public void close() {
         }
     }
 
-@Override
-public String service() { return service; }
+    @Override
+    public String service() {
+        return service;
+    }
 
-@Override
-public double perSecond() {
+    @Override
+    public double perSecond() {
         long begin = requests.stream().mapToLong(Answered::startNanos).min().orElse(0);
         long end = requests.stream().mapToLong(Answered::endNanos).max().orElse(0);
         return end == begin ? 0 : requests.size() / ((end - begin) / 1e9);

@@ -1,10 +1,10 @@
 package io.nonet.jobs.internal.standin;
 
-import io.nonet.jobs.internal.template.TemplateValues;
 import io.nonet.jobs.internal.model.JobEditor;
 import io.nonet.jobs.internal.model.Mounts;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.model.TemplateBlock;
+import io.nonet.jobs.internal.template.TemplateValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,25 +1,25 @@
 package io.nonet.jobs.internal.standin;
 
-import io.nonet.cluster.internal.Machines;
-import io.nonet.jobs.internal.model.JobReader;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.chaos.internal.ProgramImage;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.jobs.internal.mistakes.FileMistakes;
 import io.nonet.jobs.internal.model.DriverSettings;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobEditor;
 import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.jobs.internal.model.ResourcesBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.model.TemplateBlock;
 import io.nonet.jobs.internal.template.GoTemplate;
-import io.nonet.topology.config.internal.MachineFile;
 import io.nonet.support.internal.Resources;
+import io.nonet.topology.config.internal.MachineFile;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -135,7 +135,8 @@ public final class StandIns {
     /** Gives the clients' Docker engines the image; after {@link #install}. */
     public static void loadImage(Cluster cluster, Machines machines) {
         ProgramImage.load(
-                cluster, machines,
+                cluster,
+                machines,
                 IMAGE,
                 PROGRAM,
                 PROGRAM + ".pem",

@@ -1,11 +1,11 @@
 package io.nonet.jobs.internal.steps;
 
-import io.nonet.cluster.internal.running.AgentSystems;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.AgentTimers;
+import io.nonet.cluster.internal.running.AgentSystem;
+import io.nonet.cluster.internal.running.AgentSystems;
 import io.nonet.junit.Story;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.topology.NodeSpec;
@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 /** Tells whether Nomad's leader has heard from clients. A leader that has not waits minutes before it gives one up. */
 public final class Heartbeats {
     private final Cluster cluster;
-private final AgentSystems systems;
+    private final AgentSystems systems;
     private final AgentTimers timers;
     private final Story story;
     private long term;
@@ -25,7 +25,8 @@ private final AgentSystems systems;
 
     /** Remembers the leader's term. */
     public Heartbeats(Cluster cluster, AgentSystems systems, Story story) {
-        this.cluster = cluster; this.systems = systems;
+        this.cluster = cluster;
+        this.systems = systems;
         this.story = story;
         this.timers = systems.nomad().timers();
         remember(awaitTerm());

@@ -1,16 +1,16 @@
 package io.nonet.jobs.internal.steps;
 
-import io.nonet.cluster.internal.Machines;
-import io.nonet.scenarios.workload.Answered;
-import io.nonet.jobs.internal.running.ServiceClient;
-import io.nonet.scenarios.workload.Polling;
 import io.nonet.client.consul.ServiceInstance;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.jobs.internal.discovery.Instance;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.relay.Relay;
-import io.nonet.observe.Timeline;
+import io.nonet.jobs.internal.running.ServiceClient;
 import io.nonet.jobs.internal.running.ServiceClient.Target;
+import io.nonet.observe.Timeline;
+import io.nonet.scenarios.workload.Answered;
+import io.nonet.scenarios.workload.Polling;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.nonet.jobs.internal.steps;
 
-import io.nonet.cluster.internal.Machines;
-import io.nonet.cluster.internal.Provisioner;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.Machines;
+import io.nonet.cluster.internal.Provisioner;
 import io.nonet.docker.internal.SideContainer;
 import io.nonet.topology.config.internal.MachineFile;
 import java.time.Duration;
@@ -25,11 +25,19 @@ public final class Nginx {
      * @param server the configuration's {@code server} block, without {@code listen}
      * @param files files that nginx serves
      */
-    public static SideContainer start(Cluster cluster, Provisioner provisioner, Machines machines, String name, int port, String server, List<MachineFile> files) {
+    public static SideContainer start(
+            Cluster cluster,
+            Provisioner provisioner,
+            Machines machines,
+            String name,
+            int port,
+            String server,
+            List<MachineFile> files) {
         List<MachineFile> all = new ArrayList<>(files);
         all.add(new MachineFile(
                 CONFIGURATION, configuration("daemon off; error_log stderr;", Integer.toString(port), server), 0644));
-        return SideContainer.start(cluster, provisioner, machines, name, all, List.of("nginx", "-c", CONFIGURATION), port);
+        return SideContainer.start(
+                cluster, provisioner, machines, name, all, List.of("nginx", "-c", CONFIGURATION), port);
     }
 
     /**

@@ -1,13 +1,8 @@
 package io.nonet.jobs.internal.steps;
 
-import io.nonet.jobs.internal.model.JobReader;
-import io.nonet.jobs.internal.running.LongestGap;
-import io.nonet.scenarios.workload.Polling;
-import io.nonet.cluster.internal.OwnServices;
 import static java.util.stream.Collectors.toMap;
 import static java.util.stream.Collectors.toSet;
 
-import io.nonet.cluster.internal.RepeatedWork;
 import io.nonet.client.ClientException;
 import io.nonet.client.Member;
 import io.nonet.client.consul.ConsulClient;
@@ -17,9 +12,14 @@ import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.OwnServices;
+import io.nonet.cluster.internal.RepeatedWork;
 import io.nonet.jobs.internal.NomadChanges;
+import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.jobs.internal.model.ServiceBlock;
+import io.nonet.jobs.internal.running.LongestGap;
 import io.nonet.observe.Bound;
+import io.nonet.scenarios.workload.Polling;
 import io.nonet.topology.internal.VaultServer;
 import java.time.Duration;
 import java.util.HashMap;

@@ -1,25 +1,25 @@
 package io.nonet.jobs.internal.steps;
 
-import io.nonet.cluster.internal.Machines;
-import io.nonet.scenarios.workload.Answered;
-import io.nonet.jobs.internal.running.JobWait;
-import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.jobs.internal.running.JobWaits;
-import io.nonet.scenarios.workload.ClusterStory;
-import io.nonet.jobs.internal.running.JobState;
-import io.nonet.jobs.internal.running.SubmittedJob;
-import io.nonet.jobs.internal.running.TrafficSender;
-import io.nonet.scenarios.workload.ServiceTraffic;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.internal.TimingError;
 import io.nonet.jobs.internal.health.StartBlocker;
 import io.nonet.jobs.internal.health.Uptime;
-import io.nonet.junit.Story;
-import io.nonet.jobs.internal.running.Instances;
 import io.nonet.jobs.internal.parse.ShippedJobFiles;
+import io.nonet.jobs.internal.running.Instances;
+import io.nonet.jobs.internal.running.JobState;
+import io.nonet.jobs.internal.running.JobWait;
+import io.nonet.jobs.internal.running.JobWaits;
+import io.nonet.jobs.internal.running.SubmittedJob;
+import io.nonet.jobs.internal.running.TrafficSender;
+import io.nonet.junit.Story;
+import io.nonet.scenarios.workload.Answered;
+import io.nonet.scenarios.workload.ClusterStory;
+import io.nonet.scenarios.workload.RunningJob;
+import io.nonet.scenarios.workload.ServiceTraffic;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
 import java.util.List;
@@ -73,7 +73,8 @@ public record WorkloadSteps(Cluster cluster, Machines machines, Story story, Nom
      */
     public void awaitHealthy(RunningJob job, int count) {
         Duration limit = JobWaits.GET_HEALTHY.plus(
-                Uptime.forScenario(SubmittedJob.of(job).model(), cluster.timeline()).limit());
+                Uptime.forScenario(SubmittedJob.of(job).model(), cluster.timeline())
+                        .limit());
         awaitCount(
                 job,
                 count,

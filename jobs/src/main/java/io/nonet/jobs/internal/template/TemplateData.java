@@ -34,7 +34,9 @@ public final class TemplateData {
     private static TemplateData of(List<GoTemplate> templates, boolean optional) {
         TemplateData data = new TemplateData();
         templates.forEach(template -> data.add(template, optional));
-        data.variables.values().stream().filter(Map::isEmpty).forEach(items -> items.put(TemplateValues.PLACEHOLDER, TemplateValues.PLACEHOLDER));
+        data.variables.values().stream()
+                .filter(Map::isEmpty)
+                .forEach(items -> items.put(TemplateValues.PLACEHOLDER, TemplateValues.PLACEHOLDER));
         return data;
     }
 
@@ -57,7 +59,8 @@ public final class TemplateData {
             switch (site.function) {
                 case "key", "keyExists" -> keys.merge(site.path, site.value, TemplateValues::typed);
                 case "ls", "safeLs" -> prefixes.put(prefix, prefix + TemplateValues.PLACEHOLDER);
-                case "tree", "safeTree" -> prefixes.put(prefix, prefix + TemplateValues.PLACEHOLDER + "/" + TemplateValues.PLACEHOLDER);
+                case "tree", "safeTree" ->
+                    prefixes.put(prefix, prefix + TemplateValues.PLACEHOLDER + "/" + TemplateValues.PLACEHOLDER);
                 case "nomadVar", "nomadVarExists" -> {
                     Map<String, String> items = variables.computeIfAbsent(site.path, path -> new TreeMap<>());
                     // The variable may have got where its fields cannot be followed, such as into a named template.

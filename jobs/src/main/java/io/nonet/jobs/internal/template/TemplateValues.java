@@ -4,7 +4,6 @@ package io.nonet.jobs.internal.template;
 public final class TemplateValues {
     public static final String PLACEHOLDER = "placeholder";
 
-
     private TemplateValues() {}
 
     /** Returns the more specific of two values that uses of the same data accept. */

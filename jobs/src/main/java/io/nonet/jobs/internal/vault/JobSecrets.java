@@ -1,11 +1,11 @@
 package io.nonet.jobs.internal.vault;
 
-import io.nonet.jobs.internal.model.JobReader;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.internal.Json;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.model.JobEditor;
 import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.template.SecretRead;
 import io.nonet.jobs.internal.vault.Engines.Secret;

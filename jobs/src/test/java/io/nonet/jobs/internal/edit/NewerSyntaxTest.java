@@ -2,8 +2,8 @@ package io.nonet.jobs.internal.edit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.topology.versions.internal.JobSetting;
 import io.nonet.topology.Versions;
+import io.nonet.topology.versions.internal.JobSetting;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;

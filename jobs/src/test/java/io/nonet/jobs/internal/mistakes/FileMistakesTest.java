@@ -1,15 +1,15 @@
 package io.nonet.jobs.internal.mistakes;
 
-import io.nonet.jobs.internal.model.JobReader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.nomad.JobSpec;
+import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.standin.StandIns;
 import io.nonet.jobs.testing.TestingJob;
 import io.nonet.topology.Agent;
-import io.nonet.topology.versions.internal.JobSetting;
 import io.nonet.topology.Topology;
+import io.nonet.topology.versions.internal.JobSetting;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -156,7 +156,8 @@ class FileMistakesTest {
         JobSpec job = TestingJob.job(
                 "{'Name':'g','Tasks':[{'Name':'t','Templates':[{'EmbeddedTmpl':'{{ " + function + " `a` }}'}]}]}");
 
-        assertThat(FileMistakes.of(job, JobReader.read(job), Topology.nineNodes().withVersion(Agent.NOMAD, nomad)))
+        assertThat(FileMistakes.of(
+                        job, JobReader.read(job), Topology.nineNodes().withVersion(Agent.NOMAD, nomad)))
                 .hasSize(mistakes);
         assertThat(new LaterChanges(job, JobReader.read(job)).gapsOn(Topology.nineNodes()))
                 .hasSize(gaps);

@@ -1,12 +1,12 @@
 package io.nonet.jobs.internal.parse;
 
-import io.nonet.scenarios.workload.JobFile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.model.TemplateLanguage;
 import io.nonet.jobs.testing.TestingJob;
+import io.nonet.scenarios.workload.JobFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -1,8 +1,5 @@
 package io.nonet.jobs.internal.prepare;
 
-import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.scenarios.workload.JobNeeds;
-import io.nonet.scenarios.workload.JobFile;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +7,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.values.Texts;
 import io.nonet.jobs.testing.TestingJob;
+import io.nonet.scenarios.workload.JobFile;
+import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.scenarios.workload.JobNeeds;
 import io.nonet.topology.Topology;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +42,8 @@ class AdaptedJobTest {
         JobSpec spec =
                 TestingJob.job("{'Name': 'main', 'Tasks': [{'Name': 'main', 'Driver': 'qemu', 'Artifacts': [{}]}]}");
 
-        assertThat(JobObstacles.obstacles(JobAdapter.of(file, any -> spec), OFFLINE).texts())
+        assertThat(JobObstacles.obstacles(JobAdapter.of(file, any -> spec), OFFLINE)
+                        .texts())
                 .satisfiesExactly(
                         driver -> assertThat(driver).contains("line 2", "qemu"),
                         artifact -> assertThat(artifact).contains("line 3", "artifact"));
@@ -52,7 +53,8 @@ class AdaptedJobTest {
     void acceptsSupportedFeatures() {
         assertThat(JobObstacles.obstacles(adapted(JobNeeds.NONE, """
                 'Networks': [{'Mode': 'bridge'}], 'Volumes': {'data': {'Type': 'host'}},
-                'Services': [{'Connect': {'Native': true}}], 'Tasks': [{'Vault': null, 'Resources': {'Devices': null}}]"""), OFFLINE).texts()).isEmpty();
+                'Services': [{'Connect': {'Native': true}}], 'Tasks': [{'Vault': null, 'Resources': {'Devices': null}}]"""), OFFLINE).texts())
+                .isEmpty();
     }
 
     @Test
@@ -64,7 +66,9 @@ class AdaptedJobTest {
                 .singleElement()
                 .asString()
                 .contains("www");
-        assertThat(JobObstacles.obstacles(adapted(JobNeeds.NONE, "'Services': [{'Name': 'www', 'Provider': 'nomad'}]"), nomadAlone)
+        assertThat(JobObstacles.obstacles(
+                                adapted(JobNeeds.NONE, "'Services': [{'Name': 'www', 'Provider': 'nomad'}]"),
+                                nomadAlone)
                         .texts())
                 .isEmpty();
     }
@@ -104,7 +108,8 @@ class AdaptedJobTest {
 
         AdaptedJob job = adapted(JobNeeds.NONE.withStandIns(), group);
 
-        assertThat(JobObstacles.obstacles(adapted(JobNeeds.NONE, group), OFFLINE).texts())
+        assertThat(JobObstacles.obstacles(adapted(JobNeeds.NONE, group), OFFLINE)
+                        .texts())
                 .singleElement()
                 .asString()
                 .contains("53");

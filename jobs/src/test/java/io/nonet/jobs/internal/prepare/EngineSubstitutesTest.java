@@ -1,12 +1,12 @@
 package io.nonet.jobs.internal.prepare;
 
-import io.nonet.scenarios.workload.JobNeeds;
-import io.nonet.scenarios.workload.JobFile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.testing.TestingJob;
+import io.nonet.scenarios.workload.JobFile;
+import io.nonet.scenarios.workload.JobNeeds;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
 import java.util.List;

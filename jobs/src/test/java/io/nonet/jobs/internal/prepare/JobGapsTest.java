@@ -1,21 +1,21 @@
 package io.nonet.jobs.internal.prepare;
 
-import io.nonet.jobs.internal.model.JobReader;
-import io.nonet.scenarios.workload.JobFile;
-import io.nonet.topology.profiles.internal.FolderReader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.internal.TopologyText;
 import io.nonet.jobs.internal.mistakes.LostBehaviour;
 import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.jobs.testing.TestingJob;
 import io.nonet.observe.Finding;
+import io.nonet.scenarios.workload.JobFile;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
 import io.nonet.topology.internal.Addresses;
 import io.nonet.topology.internal.LeftOutSettings;
+import io.nonet.topology.profiles.internal.FolderReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

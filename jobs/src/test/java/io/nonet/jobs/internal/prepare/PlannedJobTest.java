@@ -1,8 +1,5 @@
 package io.nonet.jobs.internal.prepare;
 
-import io.nonet.jobs.internal.model.JobReader;
-import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.scenarios.workload.JobFile;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -12,7 +9,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.nomad.JobPlan;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.PlacementFailure;
+import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.jobs.internal.placement.Placement;
+import io.nonet.scenarios.workload.JobFile;
+import io.nonet.scenarios.workload.JobFileException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

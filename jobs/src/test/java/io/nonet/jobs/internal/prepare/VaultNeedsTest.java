@@ -1,15 +1,15 @@
 package io.nonet.jobs.internal.prepare;
 
-import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.scenarios.workload.VaultNeeds;
-import io.nonet.scenarios.workload.JobFile;
-import io.nonet.scenarios.workload.JobNeeds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.client.nomad.JobSpec;
-import io.nonet.jobs.testing.TestingJob;
 import io.nonet.jobs.internal.parse.GivenValues;
+import io.nonet.jobs.testing.TestingJob;
+import io.nonet.scenarios.workload.JobFile;
+import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.scenarios.workload.JobNeeds;
+import io.nonet.scenarios.workload.VaultNeeds;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
 import java.io.IOException;

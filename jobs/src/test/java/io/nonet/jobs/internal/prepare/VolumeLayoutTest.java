@@ -1,11 +1,11 @@
 package io.nonet.jobs.internal.prepare;
 
-import io.nonet.scenarios.workload.JobNeeds;
-import io.nonet.scenarios.workload.JobFile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.jobs.internal.model.Mounts;
 import io.nonet.jobs.testing.TestingJob;
+import io.nonet.scenarios.workload.JobFile;
+import io.nonet.scenarios.workload.JobNeeds;
 import io.nonet.scenarios.workload.JobNeeds.Sharing;
 import io.nonet.topology.NodeGroup;
 import io.nonet.topology.NodeSpec;
@@ -61,7 +61,8 @@ class VolumeLayoutTest {
 
     @Test
     void nothingIsMadeUpAboutTheUsersOwnVolume() {
-        assertThat(JobObstacles.substitutesOn(job(JobNeeds.NONE, 1), withClients(NodeGroup.named("a").hostVolume("db", "/srv/db"))))
+        assertThat(JobObstacles.substitutesOn(
+                        job(JobNeeds.NONE, 1), withClients(NodeGroup.named("a").hostVolume("db", "/srv/db"))))
                 .isEqualTo(Substitutes.NONE);
     }
 

@@ -1,8 +1,8 @@
 package io.nonet.jobs.internal.render;
 
-import io.nonet.jobs.internal.model.TemplateLanguage;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.jobs.internal.model.TemplateLanguage;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;

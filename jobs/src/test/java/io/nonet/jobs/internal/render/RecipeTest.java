@@ -1,9 +1,9 @@
 package io.nonet.jobs.internal.render;
 
-import io.nonet.jobs.internal.model.TemplateLanguage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.nonet.jobs.internal.model.TemplateLanguage;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -1,7 +1,5 @@
 package io.nonet.jobs.internal.running;
 
-import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.scenarios.workload.TaskEndedException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -9,6 +7,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.nonet.jobs.testing.TestingCluster;
 import io.nonet.jobs.testing.TestingJob;
+import io.nonet.scenarios.workload.RunningJob;
+import io.nonet.scenarios.workload.TaskEndedException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

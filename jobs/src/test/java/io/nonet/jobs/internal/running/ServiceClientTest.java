@@ -1,6 +1,5 @@
 package io.nonet.jobs.internal.running;
 
-import io.nonet.scenarios.workload.Answered;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
@@ -8,9 +7,10 @@ import io.nonet.client.consul.CheckStatus;
 import io.nonet.client.consul.ServiceInstance;
 import io.nonet.jobs.internal.discovery.Instance;
 import io.nonet.jobs.internal.relay.Relay;
+import io.nonet.jobs.internal.running.ServiceClient.Target;
 import io.nonet.jobs.testing.LocalRelay;
 import io.nonet.jobs.testing.TestingJob;
-import io.nonet.jobs.internal.running.ServiceClient.Target;
+import io.nonet.scenarios.workload.Answered;
 import io.nonet.stream.internal.Streams;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -2,8 +2,8 @@ package io.nonet.jobs.internal.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.observe.Bound;
 import io.nonet.jobs.internal.steps.NomadConsulComparison.Mismatch;
+import io.nonet.observe.Bound;
 import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,5 @@
 package io.nonet.jobs.internal.steps;
 
-import io.nonet.jobs.internal.model.JobReader;
 import static io.nonet.jobs.testing.TestingJob.FIRST;
 import static io.nonet.jobs.testing.TestingJob.SECOND;
 import static io.nonet.jobs.testing.TestingJob.allocation;
@@ -11,10 +10,11 @@ import io.nonet.client.consul.CheckStatus;
 import io.nonet.client.consul.ServiceInstance;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobSpec;
+import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.jobs.internal.model.ServiceBlock;
-import io.nonet.jobs.testing.TestingJob;
 import io.nonet.jobs.internal.steps.NomadConsulComparison.Mismatch;
 import io.nonet.jobs.internal.steps.NomadConsulComparison.NomadConsulSnapshot;
+import io.nonet.jobs.testing.TestingJob;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -2,8 +2,8 @@ package io.nonet.reports.internal.html;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Finding;
+import io.nonet.observe.Observation.JobTried;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -1,10 +1,10 @@
 package io.nonet.reports.internal.html;
 
 import io.nonet.observe.Observation.Promised;
-import io.nonet.reports.summary.internal.Narrative;
 import io.nonet.reports.model.RunReport;
 import io.nonet.reports.model.RunReport.BoundedMeasurement;
 import io.nonet.reports.model.internal.Words;
+import io.nonet.reports.summary.internal.Narrative;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package io.nonet.reports.internal.html;
 
-import io.nonet.observe.Diagnosis;
-import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Advice;
-import io.nonet.observe.Observation.JobTried.Details;
+import io.nonet.observe.Diagnosis;
 import io.nonet.observe.Finding;
 import io.nonet.observe.Location;
+import io.nonet.observe.Observation.JobTried;
+import io.nonet.observe.Observation.JobTried.Details;
 import io.nonet.observe.Observation.JobTried.Single;
 import io.nonet.observe.Verdict;
 import io.nonet.reports.model.RunReport;

@@ -5,12 +5,12 @@ import static java.util.stream.Collectors.toList;
 
 import io.nonet.observe.Observation.Measurement;
 import io.nonet.observe.TimedObservation;
-import io.nonet.support.internal.VisibleText;
-import io.nonet.reports.summary.internal.Narrative;
 import io.nonet.reports.model.RunReport;
 import io.nonet.reports.model.RunReport.CheckResult;
 import io.nonet.reports.model.RunReport.Failure;
 import io.nonet.reports.model.internal.Words;
+import io.nonet.reports.summary.internal.Narrative;
+import io.nonet.support.internal.VisibleText;
 import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,15 +1,15 @@
 package io.nonet.reports.internal.machine;
 
-import io.nonet.reports.model.internal.RunTitle;
 import io.nonet.observe.Observation.Placed;
 import io.nonet.observe.Observation.Promised;
-import io.nonet.support.internal.VisibleText;
 import io.nonet.reports.model.ClusterOutcome;
-import io.nonet.reports.summary.internal.Narrative;
 import io.nonet.reports.model.RunReport;
 import io.nonet.reports.model.RunReport.BoundedMeasurement;
 import io.nonet.reports.model.RunReport.Failure;
+import io.nonet.reports.model.internal.RunTitle;
 import io.nonet.reports.model.internal.Words;
+import io.nonet.reports.summary.internal.Narrative;
+import io.nonet.support.internal.VisibleText;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -1,6 +1,5 @@
 package io.nonet.reports.internal.machine;
 
-import io.nonet.reports.summary.internal.Narrative;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -11,7 +10,6 @@ import io.nonet.observe.Observation.Promised;
 import io.nonet.observe.Observation.RunStarted;
 import io.nonet.observe.Observation.StockDifference;
 import io.nonet.observe.TimedObservation;
-import io.nonet.support.internal.VisibleText;
 import io.nonet.reports.model.ClusterOutcome;
 import io.nonet.reports.model.FaultReport;
 import io.nonet.reports.model.RequestStats.Counts;
@@ -19,6 +17,8 @@ import io.nonet.reports.model.RunReport;
 import io.nonet.reports.model.RunReport.CheckResult;
 import io.nonet.reports.model.RunReport.StepTime;
 import io.nonet.reports.model.TypedCommand;
+import io.nonet.reports.summary.internal.Narrative;
+import io.nonet.support.internal.VisibleText;
 import java.util.List;
 
 /** Writes runs as JSON; see {@code docs/formats.md} and the schema {@code summary.schema.json}. */

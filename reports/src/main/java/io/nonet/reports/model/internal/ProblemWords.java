@@ -1,10 +1,10 @@
 package io.nonet.reports.model.internal;
 
+import io.nonet.observe.Advice;
+import io.nonet.observe.Advice.Edit;
 import io.nonet.observe.Diagnosis.Evidence;
 import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Diagnosis.Severity;
-import io.nonet.observe.Advice;
-import io.nonet.observe.Advice.Edit;
 import io.nonet.observe.Finding;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package io.nonet.reports.model.internal;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Finding;
+import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -26,7 +26,6 @@ public record RehearsalSummary(
 
     /** The last line of the reason of a round in which a step has failed. Run files have it in these words, older ones with a number. */
     private static final Pattern FAILED_STEP = Pattern.compile("(?m)^It showed at (?:this step|step \\d+): (.*)\\.$");
-
 
     public static final String CHANGE = "change";
     private static final String WAY_BACK = "way-back";
@@ -166,7 +165,6 @@ public record RehearsalSummary(
                 .toList();
     }
 
-
     /** Why the change is not safe, with the settings behind that, or why this is not known. Empty if only the way back has a problem. */
     public Optional<String> problem() {
         return problem(round(CHANGE))
@@ -210,5 +208,4 @@ public record RehearsalSummary(
     public static Optional<String> failedStep(JobTried tried) {
         return failure(List.of(tried)).map(step -> step.group(1));
     }
-
 }

@@ -1,14 +1,14 @@
 package io.nonet.reports.model.internal;
 
-import java.util.Set;
-import java.util.Map;
-import java.util.regex.Pattern;
-import java.util.Optional;
-import java.util.Locale;
-import static java.util.stream.Collectors.joining;
-import java.util.regex.Matcher;
 import java.util.Arrays;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+
 /** Words the title of a run, from the name of its test. */
 public final class RunTitle {
     private static final Set<String> ACRONYMS = Set.of("dns", "http", "tcp", "tls", "udp");
@@ -17,7 +17,6 @@ public final class RunTitle {
     private static final Map<String, String> NAMES =
             Map.of("consul", "Consul", "consuls", "Consul's", "nomad", "Nomad", "nomads", "Nomad's");
 
-
     /** The name of a run of a test, {@code Class-method}; the JUnit extension names runs so. */
     private static final Pattern TEST = Pattern.compile("([A-Z]\\w*)-(.+)");
 
@@ -25,7 +24,6 @@ public final class RunTitle {
 
     private static final Pattern BETWEEN_WORDS =
             Pattern.compile("[_\\s]+|(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])|(?<=[a-z])(?=[0-9])");
-
 
     private RunTitle() {}
 

@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 /** Sums up the results of {@code nonet try} for all jobs and disturbances in one sentence. */
 public final class TrialSummary {
 
-
     private static final int MOST_NAMED = 3;
 
     /** A report shortens long texts. */

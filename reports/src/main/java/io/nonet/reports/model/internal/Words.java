@@ -1,9 +1,9 @@
 package io.nonet.reports.model.internal;
 
-import io.nonet.observe.Observation.Fault;
 import io.nonet.observe.Bound;
 import io.nonet.observe.ClusterSystem;
 import io.nonet.observe.Observation.Check;
+import io.nonet.observe.Observation.Fault;
 import io.nonet.observe.Observation.Measurement;
 import io.nonet.observe.Observation.NodeRegistered;
 import io.nonet.observe.Observation.NodeState;
@@ -31,10 +31,8 @@ public final class Words {
 
     private static final Pattern END_OF_SENTENCE = Pattern.compile("[.:!?…]$");
 
-
     /** The name of the failure of a run that did not pass, though nothing else failed. */
     public static final String ENDED = "the run ended";
-
 
     /** The name of a measurement, such as {@code election-time}; not {@code consul-0}. */
     private static final Pattern RECORDED = Pattern.compile("[a-z][a-z0-9]*+(?:-[a-z][a-z0-9]*+)*+");

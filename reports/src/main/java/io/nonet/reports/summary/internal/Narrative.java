@@ -1,23 +1,23 @@
 package io.nonet.reports.summary.internal;
 
-import io.nonet.observe.Finding;
-import io.nonet.reports.model.internal.RehearsalSummary;
-import io.nonet.reports.model.FaultReport;
-import io.nonet.reports.model.TypedCommand;
-import io.nonet.reports.model.RunReport;
 import io.nonet.observe.ClusterSystem;
 import io.nonet.observe.Diagnosis.Severity;
 import io.nonet.observe.FaultStage;
+import io.nonet.observe.Finding;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.Measurement;
 import io.nonet.observe.Observation.Promised;
 import io.nonet.observe.Observation.StepKind;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.Repair;
+import io.nonet.reports.model.FaultReport;
 import io.nonet.reports.model.RequestStats.Counts;
+import io.nonet.reports.model.RunReport;
 import io.nonet.reports.model.RunReport.BoundedMeasurement;
 import io.nonet.reports.model.RunReport.Failure;
+import io.nonet.reports.model.TypedCommand;
 import io.nonet.reports.model.internal.ProblemWords;
+import io.nonet.reports.model.internal.RehearsalSummary;
 import io.nonet.reports.model.internal.TrialSummary;
 import io.nonet.reports.model.internal.Words;
 import java.util.ArrayList;
@@ -116,7 +116,8 @@ public record Narrative(String title, boolean passed, String outcome, List<Strin
         }
         if (run.ending().byHand()) {
             long active = run.faults().stream().filter(FaultReport::isActive).count();
-            return run.outcome().summary(active) + " " + Words.sentence(run.ending().reason());
+            return run.outcome().summary(active) + " "
+                    + Words.sentence(run.ending().reason());
         }
         Optional<RehearsalSummary> rehearsal = Narrative.rehearsal(run);
         if (rehearsal.isPresent()) {
@@ -331,7 +332,8 @@ public record Narrative(String title, boolean passed, String outcome, List<Strin
                 .distinct()
                 .toList();
         if (!repairs.isEmpty()) {
-            story.add(Words.sentence(repairs.get(0) + (repairs.size() > 1 ? "; and " + (repairs.size() - 1) + " more" : "")));
+            story.add(Words.sentence(
+                    repairs.get(0) + (repairs.size() > 1 ? "; and " + (repairs.size() - 1) + " more" : "")));
         }
     }
 
@@ -366,7 +368,6 @@ public record Narrative(String title, boolean passed, String outcome, List<Strin
                 .collect(Collectors.joining("; "));
     }
 
-
     /** Empty if the run is no rehearsal, or has no end. */
     public static Optional<RehearsalSummary> rehearsal(RunReport run) {
         List<Finding> others = run.diagnosis().problems().stream()
@@ -383,5 +384,4 @@ public record Narrative(String title, boolean passed, String outcome, List<Strin
                         run.tried().stream().anyMatch(one -> one.has("stand-ins"))))
                 .filter(summary -> !summary.round(RehearsalSummary.CHANGE).isEmpty() || summary.isRefusedChange());
     }
-
 }

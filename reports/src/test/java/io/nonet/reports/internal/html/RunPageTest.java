@@ -2,13 +2,13 @@ package io.nonet.reports.internal.html;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.observe.Advice;
 import io.nonet.observe.Bound;
 import io.nonet.observe.FaultStage;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Observation.Check;
 import io.nonet.observe.Observation.HistoryJudged;
 import io.nonet.observe.Observation.JobTried;
-import io.nonet.observe.Advice;
 import io.nonet.observe.Observation.LogLine;
 import io.nonet.observe.Observation.Measurement;
 import io.nonet.observe.Observation.NodeState;
@@ -19,11 +19,11 @@ import io.nonet.observe.Observation.State;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Outcome;
 import io.nonet.observe.Verdict;
-import io.nonet.support.internal.VisibleText;
 import io.nonet.reports.ReportFormat;
 import io.nonet.reports.TestingRun;
 import io.nonet.reports.model.RunReader;
 import io.nonet.reports.model.internal.Words;
+import io.nonet.support.internal.VisibleText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,10 +1,9 @@
 package io.nonet.reports.model.internal;
 
-import io.nonet.reports.summary.internal.Narrative;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Finding;
+import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.RunFinished;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Verdict;
@@ -14,6 +13,7 @@ import io.nonet.reports.model.Lane.Bar;
 import io.nonet.reports.model.Lane.Tone;
 import io.nonet.reports.model.RunReader;
 import io.nonet.reports.model.RunReport;
+import io.nonet.reports.summary.internal.Narrative;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,15 +1,10 @@
 package io.nonet.reports.summary.internal;
 
-import io.nonet.observe.Finding;
-import io.nonet.reports.model.FaultReport;
-import io.nonet.reports.model.Lane;
-import io.nonet.reports.model.RunReader;
-import io.nonet.reports.model.RunReport;
-import io.nonet.reports.model.internal.RunTitle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.observe.Bound;
 import io.nonet.observe.FaultStage;
+import io.nonet.observe.Finding;
 import io.nonet.observe.Observation.Check;
 import io.nonet.observe.Observation.Fault;
 import io.nonet.observe.Observation.JobTried;
@@ -21,6 +16,11 @@ import io.nonet.observe.Outcome;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.Repair;
 import io.nonet.reports.TestingRun;
+import io.nonet.reports.model.FaultReport;
+import io.nonet.reports.model.Lane;
+import io.nonet.reports.model.RunReader;
+import io.nonet.reports.model.RunReport;
+import io.nonet.reports.model.internal.RunTitle;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -150,8 +150,7 @@ class NarrativeTest {
 
     /** With the verdict {@code INCONCLUSIVE}, the job came back unchecked. */
     private static JobTried tried(String disturbance, String job, Verdict verdict) {
-        var note =
-                new Finding(Finding.NOT_CHECKED, Finding.NOTE, "no check", Optional.empty());
+        var note = new Finding(Finding.NOT_CHECKED, Finding.NOTE, "no check", Optional.empty());
         var details = new JobTried.Details(job, job + ".hcl", List.of(), List.of(), List.of(note), List.of());
         return new JobTried(
                 disturbance,

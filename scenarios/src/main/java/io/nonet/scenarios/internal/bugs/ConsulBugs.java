@@ -1,6 +1,5 @@
 package io.nonet.scenarios.internal.bugs;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.internal.Json;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.NodeShell;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import java.util.List;
@@ -35,7 +35,8 @@ record ConsulBugs(RunningCluster cluster, Story story) implements BugSteps {
                 "all servers have the entry",
                 await("the entry", SOON),
                 () -> assertThat(cluster.topology().consulServers())
-                        .allMatch(server -> cluster.machines().of(server)
+                        .allMatch(server -> cluster.machines()
+                                .of(server)
                                 .exec(
                                         SOON,
                                         List.of(

@@ -1,9 +1,5 @@
 package io.nonet.scenarios.internal.bugs;
 
-import io.nonet.operator.Operator;
-import io.nonet.jobs.internal.parse.JobParser;
-import io.nonet.jobs.internal.running.JobWaits;
-import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.Injection;
@@ -11,19 +7,23 @@ import io.nonet.chaos.NetworkFault;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.JobStub;
-import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.CertificateRotation;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.NodeShell;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.running.AgentSystem;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.jobs.internal.parse.JobParser;
+import io.nonet.jobs.internal.parse.ShippedJobFiles;
+import io.nonet.jobs.internal.running.JobWaits;
+import io.nonet.jobs.internal.steps.Task;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
+import io.nonet.operator.Operator;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.jobs.internal.parse.ShippedJobFiles;
-import io.nonet.jobs.internal.steps.Task;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
@@ -51,9 +51,7 @@ record NomadBugs(RunningCluster cluster, Story story) implements BugSteps {
         RunningJob job = start("index", 3);
         Set<String> old = job.runningIds();
         awaitDeployment(job, 0);
-        run(JobParser.of(file("index")
-                .withVariable("count", "4")
-                .withVariable("seconds", "9998"))
+        run(JobParser.of(file("index").withVariable("count", "4").withVariable("seconds", "9998"))
                 .parse(cluster, cluster.directory(), cluster.machines(), cluster.systems()));
         awaitDeployment(job, 1);
         premise(
@@ -93,7 +91,8 @@ record NomadBugs(RunningCluster cluster, Story story) implements BugSteps {
     @Bug(summary = "A valid job crashes the client", seenIn = "1.4.3", goneIn = "1.6.3")
     @DisplayName("a bridge network in a task does not crash the client")
     void theClientSurvives() {
-        RunningJob job = run(JobParser.of(file("task-network")).parse(cluster, cluster.directory(), cluster.machines(), cluster.systems()));
+        RunningJob job = run(JobParser.of(file("task-network"))
+                .parse(cluster, cluster.directory(), cluster.machines(), cluster.systems()));
         Supplier<Boolean> hasPanicked = () -> clients().stream()
                 .anyMatch(client ->
                         cluster.machines().of(client).log(Service.NOMAD, 200).contains("newNetworkManager"));
@@ -111,7 +110,8 @@ record NomadBugs(RunningCluster cluster, Story story) implements BugSteps {
     @Bug(summary = "A new leader ignores prohibit_overlap", seenIn = "1.4.3", goneIn = "1.6.3")
     @DisplayName("a new leader starts no second run of a periodic job")
     void runsDoNotOverlap() {
-        run(JobParser.of(file("no-overlap")).parse(cluster, cluster.directory(), cluster.machines(), cluster.systems()));
+        run(JobParser.of(file("no-overlap"))
+                .parse(cluster, cluster.directory(), cluster.machines(), cluster.systems()));
         ThrowingRunnable oneRun = () -> assertThat(cluster.nomad().jobs().list("no-overlap/periodic-"))
                 .map(JobStub::id)
                 .hasSize(1);
@@ -156,9 +156,12 @@ record NomadBugs(RunningCluster cluster, Story story) implements BugSteps {
     @DisplayName("the logs of a replaced allocation stay")
     void logsStay() {
         NodeSpec client = clients().getFirst();
-cluster.shell(client).write("/etc/nomad.d/user-gc.hcl", "client { gc_disk_usage_threshold = 100, gc_inode_usage_threshold = 100 }");
-cluster.restarts().restart(cluster.systems().nomad(), client);
-awaitReady();
+        cluster.shell(client)
+                .write(
+                        "/etc/nomad.d/user-gc.hcl",
+                        "client { gc_disk_usage_threshold = 100, gc_inode_usage_threshold = 100 }");
+        cluster.restarts().restart(cluster.systems().nomad(), client);
+        awaitReady();
         RunningJob job = start("sticky", 1);
         String old = job.running().get(0).id();
         Supplier<String> log = () -> server().attempt("nomad alloc logs " + old).stdout();
@@ -166,7 +169,8 @@ awaitReady();
                 "it has a log",
                 await("a line", SOON).pollInterval(Duration.ofSeconds(1)),
                 () -> assertThat(log.get()).contains("version 1"));
-        run(JobParser.of(file("sticky").withVariable("version", "2")).parse(cluster, cluster.directory(), cluster.machines(), cluster.systems()));
+        run(JobParser.of(file("sticky").withVariable("version", "2"))
+                .parse(cluster, cluster.directory(), cluster.machines(), cluster.systems()));
         premise(
                 "another has replaced it",
                 await("a new allocation", SOON),
@@ -195,7 +199,8 @@ awaitReady();
     @Bug(summary = "distinct_hosts = false acts as true", seenIn = "1.4.3", goneIn = "1.6.3")
     @DisplayName("distinct_hosts with the value false is no constraint")
     void falseIsFalse() {
-        JobSpec job = JobParser.of(file("same-hosts")).parse(cluster, cluster.directory(), cluster.machines(), cluster.systems());
+        JobSpec job = JobParser.of(file("same-hosts"))
+                .parse(cluster, cluster.directory(), cluster.machines(), cluster.systems());
         verify(
                 "four allocations fit on three clients",
                 () -> assertThat(cluster.nomad().jobs().plan(job).failedGroups().keySet())
@@ -231,7 +236,8 @@ awaitReady();
     @Bug(summary = "The out-of-memory kill of an exec task is not reported", seenIn = "1.6.3")
     @DisplayName("a task that runs out of memory is reported so")
     void outOfMemoryIsReported() {
-        RunningJob job = run(JobParser.of(file("hungry")).parse(cluster, cluster.directory(), cluster.machines(), cluster.systems()));
+        RunningJob job = run(JobParser.of(file("hungry"))
+                .parse(cluster, cluster.directory(), cluster.machines(), cluster.systems()));
         premise(
                 "the kernel has killed its task",
                 await("a kill", Polling.READY_AGAIN),
@@ -262,7 +268,8 @@ awaitReady();
         cluster.restarts().restart(cluster.systems().consul(), client);
         run(JobParser.of(file("ghost")).parse(cluster, cluster.directory(), cluster.machines(), cluster.systems()));
         // Consul may reset the connection before Nomad has read why.
-        Supplier<Boolean> isRefused = () -> cluster.machines().of(client)
+        Supplier<Boolean> isRefused = () -> cluster.machines()
+                .of(client)
                 .log(Service.NOMAD, 200)
                 .matches("(?s).*(tls: (bad|expired) certificate|still unable to update services in Consul).*");
         premise(
@@ -312,7 +319,8 @@ awaitReady();
     }
 
     private RunningJob start(JobFile file, int count) {
-        RunningJob job = run(JobParser.of(file).parse(cluster, cluster.directory(), cluster.machines(), cluster.systems()));
+        RunningJob job =
+                run(JobParser.of(file).parse(cluster, cluster.directory(), cluster.machines(), cluster.systems()));
         premise(
                 "it runs",
                 await("running tasks", JobWaits.GET_HEALTHY),

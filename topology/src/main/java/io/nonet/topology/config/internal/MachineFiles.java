@@ -1,6 +1,5 @@
 package io.nonet.topology.config.internal;
 
-import io.nonet.topology.internal.NodeRendering;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -15,6 +14,7 @@ import io.nonet.topology.Versions;
 import io.nonet.topology.internal.Addresses;
 import io.nonet.topology.internal.ConsulComponent;
 import io.nonet.topology.internal.NodeFiles;
+import io.nonet.topology.internal.NodeRendering;
 import io.nonet.topology.pki.Identity;
 import io.nonet.topology.pki.internal.ClusterSecrets;
 import java.io.UncheckedIOException;
@@ -38,7 +38,8 @@ public final class MachineFiles {
      */
     public static List<MachineFile> render(
             Topology topology, NodeSpec node, Addresses addresses, ClusterSecrets secrets) {
-        Map<String, NodeFiles.Text> ofComponents = NodeRendering.render(topology, node, addresses, new NodeFiles.Secrets() {
+        Map<String, NodeFiles.Text> ofComponents =
+                NodeRendering.render(topology, node, addresses, new NodeFiles.Secrets() {
                     @Override
                     public String gossipKey(Agent agent) {
                         return agent == Agent.CONSUL ? secrets.consulGossipKey() : secrets.nomadGossipKey();

@@ -1,8 +1,8 @@
 package io.nonet.topology.file.internal;
 
+import io.nonet.support.internal.NearestWord;
 import io.nonet.topology.Driver;
 import io.nonet.topology.TopologyException;
-import io.nonet.support.internal.NearestWord;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;

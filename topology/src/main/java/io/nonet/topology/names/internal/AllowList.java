@@ -1,6 +1,5 @@
 package io.nonet.topology.names.internal;
 
-
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -52,5 +51,7 @@ public final class AllowList {
     }
 
     /** Whether this is a name, an address or a network, in lower case. */
-    public static boolean isHost(String host) { return isAddress(host) || NAME.matcher(host).matches(); }
+    public static boolean isHost(String host) {
+        return isAddress(host) || NAME.matcher(host).matches();
+    }
 }

@@ -1,13 +1,13 @@
 package io.nonet.topology.pki.internal;
 
-import io.nonet.topology.pki.PkiException;
-import io.nonet.topology.pki.Identity;
 import io.nonet.support.internal.Pem;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.internal.Components;
+import io.nonet.topology.pki.Identity;
+import io.nonet.topology.pki.PkiException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -124,7 +124,8 @@ public final class Authority {
 
     /** Returns its certificate, and then its private key. */
     public String withKeyPem() {
-        return certificatePem + Pem.pem("PRIVATE KEY", authorityKeys.getPrivate().getEncoded());
+        return certificatePem
+                + Pem.pem("PRIVATE KEY", authorityKeys.getPrivate().getEncoded());
     }
 
     /** No certificate of it is accepted after this time. */

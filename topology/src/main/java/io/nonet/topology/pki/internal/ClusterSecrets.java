@@ -1,10 +1,10 @@
 package io.nonet.topology.pki.internal;
 
-import io.nonet.topology.pki.Identity;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.TopologyException;
+import io.nonet.topology.pki.Identity;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;

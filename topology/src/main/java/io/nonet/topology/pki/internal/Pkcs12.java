@@ -1,9 +1,9 @@
 package io.nonet.topology.pki.internal;
 
-import io.nonet.topology.pki.PkiException;
-import io.nonet.topology.pki.Identity;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.nonet.topology.pki.Identity;
+import io.nonet.topology.pki.PkiException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

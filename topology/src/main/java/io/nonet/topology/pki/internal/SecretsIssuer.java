@@ -1,6 +1,5 @@
 package io.nonet.topology.pki.internal;
 
-import io.nonet.topology.pki.Identity;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.topology.NodeSpec;
@@ -8,6 +7,7 @@ import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.internal.Addresses;
 import io.nonet.topology.internal.Components;
+import io.nonet.topology.pki.Identity;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;

@@ -1,16 +1,15 @@
 package io.nonet.topology.profiles.internal;
 
-import io.nonet.topology.AgentBehaviour;
-import io.nonet.topology.Topology;
-import java.util.stream.Collectors;
-import io.nonet.topology.settings.internal.AgentSettings;
-import io.nonet.topology.names.internal.ComponentNames;
-import io.nonet.topology.settings.internal.Merge;
-import io.nonet.topology.settings.internal.AgentSetting;
 import io.nonet.topology.Agent;
+import io.nonet.topology.AgentBehaviour;
 import io.nonet.topology.ClientSettings;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
+import io.nonet.topology.Topology;
+import io.nonet.topology.names.internal.ComponentNames;
+import io.nonet.topology.settings.internal.AgentSetting;
+import io.nonet.topology.settings.internal.AgentSettings;
+import io.nonet.topology.settings.internal.Merge;
 import io.nonet.topology.versions.internal.VersionRange;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -21,6 +20,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -37,8 +37,9 @@ public record AgentProfiles(
         List<Profile> profiles,
         List<Note> notes,
         WithheldSettings withheld,
-        Set<ConsulAccess> lackingAccess) implements AgentBehaviour {
-/**
+        Set<ConsulAccess> lackingAccess)
+        implements AgentBehaviour {
+    /**
      * The behaviour of one agent on one kind of machine.
      *
      * @param nodes those that were derived for this kind
@@ -227,7 +228,7 @@ public record AgentProfiles(
      * no settings.
      */
     @Override
-public List<NodeSpec> adopt(List<NodeSpec> nodes) {
+    public List<NodeSpec> adopt(List<NodeSpec> nodes) {
         List<NodeSpec> derived = profiles.stream()
                 .flatMap(profile -> profile.nodes().stream())
                 .filter(node -> node.is(Role.NOMAD_CLIENT))
@@ -251,7 +252,7 @@ public List<NodeSpec> adopt(List<NodeSpec> nodes) {
 
     /** Returns a copy with one multiplier for both systems. */
     @Override
-public AgentProfiles withRaftMultiplier(int multiplier) {
+    public AgentProfiles withRaftMultiplier(int multiplier) {
         List<Profile> changed = profiles.stream()
                 .map(profile -> profile.with(List.of(AgentSetting.of(
                         multiplierKey(profile.agent()), AgentSetting.Form.LITERAL, Integer.toString(multiplier)))))
@@ -271,9 +272,10 @@ public AgentProfiles withRaftMultiplier(int multiplier) {
         return agent == Agent.CONSUL ? "performance.raft_multiplier" : "server.raft_multiplier";
     }
 
-/** The profiles of a topology; empty unless its agents follow the user's files. */
-public static Optional<AgentProfiles> of(Topology topology) { return topology.like().map(AgentProfiles.class::cast); }
-
+    /** The profiles of a topology; empty unless its agents follow the user's files. */
+    public static Optional<AgentProfiles> of(Topology topology) {
+        return topology.like().map(AgentProfiles.class::cast);
+    }
 
     /** Returns those that the user's files lack. Empty unless the cluster is like theirs, and their Consul denies by default. */
     public static Set<ConsulAccess> lackingAccess(Topology topology) {
@@ -301,6 +303,4 @@ public static Optional<AgentProfiles> of(Topology topology) { return topology.li
     private static boolean denies(AgentProfiles like, NodeSpec server) {
         return like.settings(Agent.CONSUL, server).texts("acl.default_policy").contains("deny");
     }
-
-    
 }

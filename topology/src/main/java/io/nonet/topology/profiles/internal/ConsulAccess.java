@@ -1,9 +1,9 @@
 package io.nonet.topology.profiles.internal;
 
-import io.nonet.topology.settings.internal.AgentSetting;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
+import io.nonet.topology.settings.internal.AgentSetting;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -35,5 +35,7 @@ public enum ConsulAccess {
                 && (setting.form() == AgentSetting.Form.BLOCK || !setting.text().matches("false|"));
     }
 
-boolean concerns(Agent other, List<NodeSpec> nodes) { return other == agent && nodes.stream().anyMatch(node -> node.is(role)); }
+    boolean concerns(Agent other, List<NodeSpec> nodes) {
+        return other == agent && nodes.stream().anyMatch(node -> node.is(role));
+    }
 }

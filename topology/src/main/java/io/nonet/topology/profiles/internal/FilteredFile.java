@@ -1,9 +1,9 @@
 package io.nonet.topology.profiles.internal;
 
-import io.nonet.topology.settings.internal.ConfigurationWriter;
-import io.nonet.topology.settings.internal.ConfigurationReader;
 import io.nonet.support.internal.MessageText;
 import io.nonet.topology.settings.internal.AgentSetting;
+import io.nonet.topology.settings.internal.ConfigurationReader;
+import io.nonet.topology.settings.internal.ConfigurationWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;

@@ -1,9 +1,10 @@
 package io.nonet.topology.profiles.internal;
 
-import java.util.List;
 import io.nonet.support.internal.Implementations;
 import io.nonet.topology.Topology;
 import java.nio.file.Path;
+import java.util.List;
+
 /** Makes a topology of the folder with a user's own agents' files, as {@code --like} does. The module nonet-agent-files implements it. */
 public interface FolderReader {
     /**

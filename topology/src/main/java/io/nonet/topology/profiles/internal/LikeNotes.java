@@ -1,7 +1,8 @@
 package io.nonet.topology.profiles.internal;
 
-import java.util.Locale;
 import io.nonet.topology.Role;
+import java.util.Locale;
+
 /** The words of notes that both the reader of agents' files and its summary know. */
 public final class LikeNotes {
     public static final String FOREIGN = "not an agent's configuration";

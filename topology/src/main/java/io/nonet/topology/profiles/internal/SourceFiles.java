@@ -26,9 +26,7 @@ public record SourceFiles(Map<String, String> texts, Set<String> used, Set<Strin
     public SourceFiles with(List<AgentText> files) {
         return new SourceFiles(
                 texts,
-                Stream.concat(
-                                used.stream(),
-                                files.stream().map(file -> file.file()))
+                Stream.concat(used.stream(), files.stream().map(file -> file.file()))
                         .collect(Collectors.toSet()),
                 files.stream()
                         .flatMap(file -> file.unset().stream())

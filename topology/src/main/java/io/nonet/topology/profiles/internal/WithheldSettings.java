@@ -1,8 +1,8 @@
 package io.nonet.topology.profiles.internal;
 
-import io.nonet.topology.settings.internal.AgentSetting;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
+import io.nonet.topology.settings.internal.AgentSetting;
 import java.util.List;
 import java.util.Map;
 

@@ -1,12 +1,13 @@
 package io.nonet.topology.settings.internal;
 
-import io.nonet.topology.TopologyException;
-import java.util.List;
-import io.nonet.topology.Role;
-import java.util.Arrays;
 import io.nonet.topology.Agent;
-import java.util.function.UnaryOperator;
 import io.nonet.topology.ConfigurationFile;
+import io.nonet.topology.Role;
+import io.nonet.topology.TopologyException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
 /** Reads and checks the user's own configuration files for agents. */
 public final class ConfigurationFiles {
     private ConfigurationFiles() {}

@@ -1,8 +1,8 @@
 package io.nonet.topology.settings.internal;
 
-import io.nonet.support.internal.MessageText;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.nonet.support.internal.MessageText;
 import java.util.Collection;
 import java.util.List;
 

@@ -1,6 +1,7 @@
 package io.nonet.topology.settings.internal;
 
 import java.util.regex.Pattern;
+
 /** Tells from the words of a setting whether it is a secret, or makes an agent too quiet. */
 public final class SettingWords {
     private SettingWords() {}

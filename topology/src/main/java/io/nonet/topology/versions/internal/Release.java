@@ -1,13 +1,13 @@
 package io.nonet.topology.versions.internal;
 
-import io.nonet.topology.Versions;
-import io.nonet.topology.Agent;
-import io.nonet.topology.Topology;
 import static io.nonet.topology.Agent.CONSUL;
 import static io.nonet.topology.Agent.NOMAD;
 
-import io.nonet.topology.versions.internal.VersionFact.Standing;
+import io.nonet.topology.Agent;
+import io.nonet.topology.Topology;
+import io.nonet.topology.Versions;
 import io.nonet.topology.names.internal.VersionNumber;
+import io.nonet.topology.versions.internal.VersionFact.Standing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

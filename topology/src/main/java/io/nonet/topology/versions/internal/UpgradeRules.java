@@ -1,12 +1,12 @@
 package io.nonet.topology.versions.internal;
 
-import io.nonet.topology.names.internal.VersionNumber;
 import static io.nonet.topology.Agent.CONSUL;
 import static io.nonet.topology.Agent.NOMAD;
 
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
+import io.nonet.topology.names.internal.VersionNumber;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;

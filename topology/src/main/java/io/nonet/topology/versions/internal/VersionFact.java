@@ -1,7 +1,7 @@
 package io.nonet.topology.versions.internal;
 
-import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Agent;
+import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import io.nonet.topology.names.internal.VersionNumber;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.nonet.topology.versions.internal;
 
-import io.nonet.topology.Versions;
-import io.nonet.topology.Agent;
 import static io.nonet.topology.Agent.CONSUL;
 import static io.nonet.topology.Agent.NOMAD;
 
+import io.nonet.topology.Agent;
+import io.nonet.topology.Versions;
 import io.nonet.topology.versions.internal.VersionFact.Standing;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,6 +1,5 @@
 package io.nonet.topology.config.internal;
 
-import io.nonet.topology.internal.NodeRendering;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -10,6 +9,7 @@ import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
 import io.nonet.topology.internal.Addresses;
 import io.nonet.topology.internal.NodeFiles;
+import io.nonet.topology.internal.NodeRendering;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.StreamSupport;

@@ -1,12 +1,12 @@
 package io.nonet.topology.names.internal;
 
-import io.nonet.topology.internal.Egress;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
+import io.nonet.topology.internal.Egress;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
@@ -77,7 +77,11 @@ class AllowListTest {
             }
             accepted++;
             assertThat(hosts).singleElement().asString().matches("[-\\w.]+|[\\d.]+/\\d+");
-            assertThat(Topology.builder().allow(hosts.toArray(String[]::new)).build().allow()).isEqualTo(hosts);
+            assertThat(Topology.builder()
+                            .allow(hosts.toArray(String[]::new))
+                            .build()
+                            .allow())
+                    .isEqualTo(hosts);
         }
         assertThat(accepted).isBetween(500, 15_000);
     }

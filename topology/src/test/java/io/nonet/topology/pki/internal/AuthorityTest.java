@@ -1,7 +1,5 @@
 package io.nonet.topology.pki.internal;
 
-import io.nonet.topology.pki.PkiException;
-import io.nonet.topology.pki.Identity;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.time.ZoneOffset.UTC;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,6 +9,8 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
 import io.nonet.topology.internal.Addresses;
+import io.nonet.topology.pki.Identity;
+import io.nonet.topology.pki.PkiException;
 import java.io.ByteArrayInputStream;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertPathValidator;

@@ -1,6 +1,5 @@
 package io.nonet.topology.pki.internal;
 
-import io.nonet.topology.pki.Identity;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -11,6 +10,7 @@ import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.internal.Addresses;
+import io.nonet.topology.pki.Identity;
 import java.security.KeyFactory;
 import java.security.Signature;
 import java.security.cert.CertPathValidator;

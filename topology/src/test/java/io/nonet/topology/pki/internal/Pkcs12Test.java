@@ -1,13 +1,13 @@
 package io.nonet.topology.pki.internal;
 
-import io.nonet.topology.pki.PkiException;
-import io.nonet.topology.pki.Identity;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
 import io.nonet.topology.internal.Addresses;
+import io.nonet.topology.pki.Identity;
+import io.nonet.topology.pki.PkiException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.security.KeyStore;

@@ -1,9 +1,9 @@
 package io.nonet.topology.settings.internal;
 
-import io.nonet.topology.ConfigurationFile;
-import io.nonet.topology.Agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.topology.Agent;
+import io.nonet.topology.ConfigurationFile;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -1,10 +1,10 @@
 package io.nonet.topology.versions.internal;
 
-import io.nonet.topology.Versions;
-import io.nonet.topology.Agent;
-import io.nonet.topology.Topology;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.topology.Agent;
+import io.nonet.topology.Topology;
+import io.nonet.topology.Versions;
 import io.nonet.topology.versions.internal.VersionFact.Standing;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

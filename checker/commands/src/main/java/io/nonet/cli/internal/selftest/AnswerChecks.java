@@ -1,7 +1,5 @@
 package io.nonet.cli.internal.selftest;
 
-import io.nonet.cluster.internal.running.AgentSystems;
-import io.nonet.junit.internal.FailureWords;
 import io.nonet.client.consul.BlockingQuery;
 import io.nonet.client.consul.Consistency;
 import io.nonet.client.consul.ConsulClient;
@@ -15,8 +13,10 @@ import io.nonet.client.nomad.EventStream;
 import io.nonet.client.nomad.JobHistory;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.NomadClient;
-import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.running.AgentSystem;
+import io.nonet.cluster.internal.running.AgentSystems;
+import io.nonet.junit.internal.FailureWords;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.topology.NodeSpec;

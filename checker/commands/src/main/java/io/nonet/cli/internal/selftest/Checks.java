@@ -1,9 +1,9 @@
 package io.nonet.cli.internal.selftest;
 
-import io.nonet.junit.internal.FailureWords;
 import io.nonet.chaos.UnsupportedFaultException;
 import io.nonet.cli.internal.selftest.Result.Status;
 import io.nonet.junit.Story;
+import io.nonet.junit.internal.FailureWords;
 import io.nonet.observe.Timeline;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.topology.versions.internal.VersionFact;

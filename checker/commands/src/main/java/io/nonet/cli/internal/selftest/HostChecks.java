@@ -1,6 +1,5 @@
 package io.nonet.cli.internal.selftest;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cli.internal.selftest.Checks.Ended;
 import io.nonet.cli.internal.selftest.Result.Status;
@@ -8,6 +7,7 @@ import io.nonet.cli.internal.use.AgentBinaries;
 import io.nonet.cli.internal.use.TargetAgents;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.docker.internal.Requirement;
 import io.nonet.topology.Topology;
 import java.nio.file.Path;

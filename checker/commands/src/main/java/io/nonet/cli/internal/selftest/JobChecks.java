@@ -1,11 +1,14 @@
 package io.nonet.cli.internal.selftest;
 
-import io.nonet.jobs.internal.parse.JobParser;
-import io.nonet.jobs.internal.prepare.JobPreparation;
-import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.client.nomad.NomadClient;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.jobs.internal.parse.JobParser;
+import io.nonet.jobs.internal.prepare.JobPreparation;
+import io.nonet.jobs.internal.running.StartWatch;
+import io.nonet.jobs.internal.steps.MachineProcess;
+import io.nonet.jobs.internal.steps.Task;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
 import io.nonet.scenarios.trial.Disturbance;
@@ -15,14 +18,11 @@ import io.nonet.scenarios.workload.AllocationHealth;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.jobs.internal.running.StartWatch;
-import io.nonet.jobs.internal.steps.MachineProcess;
-import io.nonet.jobs.internal.steps.Task;
 import io.nonet.topology.Driver;
 import io.nonet.topology.Topology;
-import io.nonet.topology.versions.internal.VersionFacts;
 import io.nonet.topology.internal.VaultAccess;
 import io.nonet.topology.names.internal.VersionNumber;
+import io.nonet.topology.versions.internal.VersionFacts;
 import io.nonet.trial.internal.run.KnownGoodJob;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -67,7 +67,8 @@ record JobChecks(Checks checks, RunningCluster cluster) {
         }
         if (topology.connect()) {
             checks.attempt("job/connect", () -> {
-                Trial.of(new KnownGoodJob(Driver.RAW_EXEC, false, true, false, false, true).prepare(cluster, cluster.machines()))
+                Trial.of(new KnownGoodJob(Driver.RAW_EXEC, false, true, false, false, true)
+                                .prepare(cluster, cluster.machines()))
                         .against(List.of())
                         .withoutControl()
                         .run(cluster)
@@ -91,7 +92,10 @@ record JobChecks(Checks checks, RunningCluster cluster) {
     }
 
     private RunningJob start(KnownGoodJob sound) {
-        JobSpec spec = new JobPreparation(cluster).prepare(sound.prepare(cluster, cluster.machines())).spec().withCount(1);
+        JobSpec spec = new JobPreparation(cluster)
+                .prepare(sound.prepare(cluster, cluster.machines()))
+                .spec()
+                .withCount(1);
         RunningJob job = RunningJob.run(cluster, spec);
         Checks.await(
                 "job " + job.id() + " is healthy",

@@ -1,11 +1,11 @@
 package io.nonet.cli.internal.selftest;
 
-import io.nonet.cluster.internal.running.AgentSystems;
-import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.chaos.Chaos;
 import io.nonet.cli.internal.command.CliContext;
-import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.running.AgentSystem;
+import io.nonet.cluster.internal.running.AgentSystems;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.junit.ClusterRun;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.topology.NodeSpec;

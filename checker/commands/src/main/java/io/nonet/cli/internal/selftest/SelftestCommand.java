@@ -1,21 +1,21 @@
 package io.nonet.cli.internal.selftest;
 
-import io.nonet.cli.internal.test.RunProgress;
-import io.nonet.cli.internal.test.TestInterrupt;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cli.internal.command.CliCommand;
 import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.cli.internal.command.HumanText;
 import io.nonet.cli.internal.launch.TopologyOptions;
+import io.nonet.cli.internal.test.RunProgress;
+import io.nonet.cli.internal.test.TestInterrupt;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.junit.ClusterRun;
 import io.nonet.observe.Verdict;
-import io.nonet.support.internal.FileErrors;
 import io.nonet.observe.internal.OutputFile;
 import io.nonet.observe.internal.OutputFormat;
-import io.nonet.topology.versions.internal.Release;
+import io.nonet.support.internal.FileErrors;
 import io.nonet.topology.Topology;
+import io.nonet.topology.versions.internal.Release;
 import io.nonet.topology.versions.internal.VersionFact;
 import java.io.IOException;
 import java.nio.file.Files;

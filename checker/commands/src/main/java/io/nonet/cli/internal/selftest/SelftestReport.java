@@ -1,6 +1,5 @@
 package io.nonet.cli.internal.selftest;
 
-import io.nonet.cli.internal.command.Terminal;
 import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -9,12 +8,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cli.internal.command.HumanText;
 import io.nonet.cli.internal.command.Table;
+import io.nonet.cli.internal.command.Terminal;
 import io.nonet.cli.internal.selftest.Result.Status;
 import io.nonet.observe.Redaction;
 import io.nonet.observe.Verdict;
 import io.nonet.topology.Agent;
-import io.nonet.topology.versions.internal.Release;
 import io.nonet.topology.Topology;
+import io.nonet.topology.versions.internal.Release;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

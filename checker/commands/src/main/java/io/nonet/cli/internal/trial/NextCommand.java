@@ -1,18 +1,18 @@
 package io.nonet.cli.internal.trial;
 
 import io.nonet.cli.internal.settings.RunKeys;
+import io.nonet.cli.internal.settings.TopologyKeys;
+import io.nonet.jobs.internal.parse.GivenValues;
 import io.nonet.observe.Diagnosis;
 import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Diagnosis.Severity;
-import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Finding;
+import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Subject;
 import io.nonet.observe.Verdict;
 import io.nonet.pipeline.internal.cluster.ClusterChoice;
-import io.nonet.cli.internal.settings.TopologyKeys;
 import io.nonet.pipeline.internal.request.TrialKeys;
 import io.nonet.reports.internal.html.Survival;
-import io.nonet.jobs.internal.parse.GivenValues;
 import io.nonet.topology.Agent;
 import io.nonet.topology.versions.internal.VersionFacts;
 import io.nonet.trial.internal.finding.AdviceKind;

@@ -1,9 +1,9 @@
 package io.nonet.cli.internal.trial;
 
+import io.nonet.observe.Advice;
 import io.nonet.observe.Diagnosis;
 import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Diagnosis.Severity;
-import io.nonet.observe.Advice;
 import io.nonet.observe.Finding;
 import io.nonet.observe.Location;
 import io.nonet.reports.model.internal.ProblemWords;

@@ -1,22 +1,22 @@
 package io.nonet.cli.internal.trial;
 
-import io.nonet.cli.internal.record.JobCalls;
-import io.nonet.cli.internal.record.JobsRecord;
-import io.nonet.cluster.internal.ClusterDirectory;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.cli.internal.command.SecretMask;
+import io.nonet.cli.internal.record.JobCalls;
+import io.nonet.cli.internal.record.JobsRecord;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.jobs.internal.KeptData;
 import io.nonet.jobs.internal.outline.OwnBuilds;
+import io.nonet.jobs.internal.parse.JobSource;
+import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.observe.Observation.CommandCalled;
 import io.nonet.observe.Observation.CommandCalled.Invocation;
 import io.nonet.observe.Redaction;
-import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobNeeds;
-import io.nonet.jobs.internal.parse.JobSource;
 import io.nonet.trial.internal.run.LastingStart.Outcome;
 import io.nonet.trial.internal.run.LastingStart.State;
 import java.util.ArrayList;
@@ -56,7 +56,8 @@ public final class RecordedJobs implements JobsRecord {
      * @param stored the values that the cluster's record masks; gets those of the jobs
      */
     public RecordedJobs(
-            Cluster cluster, ClusterDirectory directory,
+            Cluster cluster,
+            ClusterDirectory directory,
             List<JobFile> files,
             List<Outcome> outcomes,
             boolean allowsPrivileged,
@@ -83,7 +84,7 @@ public final class RecordedJobs implements JobsRecord {
 
     /** Empty if one command cannot start the jobs from the record. */
     @Override
-public Optional<CommandCalled> call() {
+    public Optional<CommandCalled> call() {
         return Optional.of(new CommandCalled(List.of("up"), List.copyOf(options), operands, List.of(), invocations))
                 .filter(any -> isReplayable || operands.isEmpty());
     }
@@ -171,9 +172,13 @@ public Optional<CommandCalled> call() {
         return name;
     }
 
-@Override
-public Map<String, String> texts() { return texts; }
+    @Override
+    public Map<String, String> texts() {
+        return texts;
+    }
 
-@Override
-public Set<String> folders() { return folders; }
+    @Override
+    public Set<String> folders() {
+        return folders;
+    }
 }

@@ -8,12 +8,12 @@ import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.cli.internal.command.HelpGroups;
 import io.nonet.cli.internal.command.KeyOptions;
 import io.nonet.cli.internal.launch.CloudRun;
-import io.nonet.cli.internal.test.RunProgress;
 import io.nonet.cli.internal.settings.Settings;
-import io.nonet.pipeline.internal.Pipeline;
-import io.nonet.pipeline.internal.cluster.ClusterChoice;
 import io.nonet.cli.internal.settings.TopologyChoice;
 import io.nonet.cli.internal.settings.TopologyKeys;
+import io.nonet.cli.internal.test.RunProgress;
+import io.nonet.pipeline.internal.Pipeline;
+import io.nonet.pipeline.internal.cluster.ClusterChoice;
 import io.nonet.pipeline.internal.findings.JobResults;
 import io.nonet.pipeline.internal.host.Frontend;
 import io.nonet.pipeline.internal.read.JobFilter;
@@ -230,6 +230,8 @@ public final class RehearseCommand extends CliCommand {
             outcomes.forEach(one -> one.page().ifPresent(path -> terminal.print("report: " + path)));
         }
         reports.write(context, results::report, report -> RepositoryMarkdown.write(report, summaries));
-        return list instanceof Repository && !results.has(End.REFUSED) ? TrialExitCode.of(results) : TrialExitCode.of(worst);
+        return list instanceof Repository && !results.has(End.REFUSED)
+                ? TrialExitCode.of(results)
+                : TrialExitCode.of(worst);
     }
 }

@@ -8,7 +8,6 @@ import io.nonet.cli.internal.command.Table;
 import io.nonet.cli.internal.settings.Settings;
 import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Observation.JobTried;
-import io.nonet.support.internal.VisibleText;
 import io.nonet.pipeline.internal.findings.JobResults;
 import io.nonet.pipeline.internal.report.JobFinding;
 import io.nonet.pipeline.internal.report.JobFinding.Place;
@@ -17,6 +16,7 @@ import io.nonet.pipeline.internal.report.JobReport.Status;
 import io.nonet.pipeline.internal.report.RepositoryReport;
 import io.nonet.pipeline.internal.repository.Accepted;
 import io.nonet.reports.internal.machine.DiagnosisJson;
+import io.nonet.support.internal.VisibleText;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.run.TrialOutcome;
 import java.nio.file.Path;
@@ -159,7 +159,9 @@ record RepositoryOutput(RepositoryReport report, JobResults results, String file
                 String text = switch (type) {
                     case CANNOT_RUN, UNSUPPORTED, REGRESSION -> one.excerpt();
                     default ->
-                        one.step().equals(JobFinding.START) || one.step().equals(JobFinding.DRY_RUN) ? "" : one.excerpt();
+                        one.step().equals(JobFinding.START) || one.step().equals(JobFinding.DRY_RUN)
+                                ? ""
+                                : one.excerpt();
                 };
                 List<String> own = steps.computeIfAbsent(List.of(one.id(), text), any -> new ArrayList<>());
                 if (one.isOfDisturbance() && !own.contains(one.step())) {

@@ -1,40 +1,39 @@
 package io.nonet.cli.internal.trial;
 
-import io.nonet.cli.internal.command.NameOption;
-import io.nonet.cli.internal.up.UpJobs;
-import org.jspecify.annotations.Nullable;
 import static java.util.Objects.requireNonNull;
-import io.nonet.topology.Topology;
-import java.util.stream.Collectors;
-import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.cli.internal.settings.WrongSettingException;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.cli.internal.command.KeyOptions;
+import io.nonet.cli.internal.command.NameOption;
 import io.nonet.cli.internal.command.Terminal;
+import io.nonet.cli.internal.host.StepPrinter;
 import io.nonet.cli.internal.record.CommandRecorder;
-import io.nonet.cli.internal.use.ClusterStatus;
-import io.nonet.cli.internal.use.ServiceTable;
-import io.nonet.cluster.internal.RemovalWatch;
-import io.nonet.pipeline.internal.request.InputKeys;
 import io.nonet.cli.internal.settings.Key;
 import io.nonet.cli.internal.settings.Setting;
 import io.nonet.cli.internal.settings.Settings;
+import io.nonet.cli.internal.settings.TopologyChoice;
+import io.nonet.cli.internal.settings.TopologyKeys;
+import io.nonet.cli.internal.settings.WrongSettingException;
+import io.nonet.cli.internal.up.UpJobs;
+import io.nonet.cli.internal.use.ClusterStatus;
+import io.nonet.cli.internal.use.ServiceTable;
+import io.nonet.cluster.internal.RemovalWatch;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.observe.RunFolder;
 import io.nonet.pipeline.internal.LastingJobs;
 import io.nonet.pipeline.internal.cluster.JobCluster;
-import io.nonet.cli.internal.settings.TopologyChoice;
-import io.nonet.cli.internal.settings.TopologyKeys;
 import io.nonet.pipeline.internal.host.Frontend;
-import io.nonet.cli.internal.host.StepPrinter;
 import io.nonet.pipeline.internal.read.JobFilter;
 import io.nonet.pipeline.internal.read.JobList;
 import io.nonet.pipeline.internal.read.LooseFiles;
 import io.nonet.pipeline.internal.read.Repository;
 import io.nonet.pipeline.internal.repository.JobEntry;
 import io.nonet.pipeline.internal.repository.JobsFile;
+import io.nonet.pipeline.internal.request.InputKeys;
 import io.nonet.pipeline.internal.request.TrialKeys;
+import io.nonet.topology.Topology;
 import io.nonet.trial.internal.run.LastingStart.Outcome;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -42,7 +41,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -67,20 +68,20 @@ public final class StartedJobs extends KeyOptions implements UpJobs {
     private boolean areOfFile;
 
     private @Nullable JobCluster wanted;
-private Optional<JobsFile> file = Optional.empty();
+    private Optional<JobsFile> file = Optional.empty();
 
     public StartedJobs() {
         super(KEYS);
     }
 
     @Override
-public boolean areGiven() {
+    public boolean areGiven() {
         return areOfFile || !arguments.isEmpty();
     }
 
     /** The words that name the jobs and their needs, without values that may be secret. */
     @Override
-public List<String> words() {
+    public List<String> words() {
         return Stream.of(
                         areOfFile ? List.of("--jobs") : List.<String>of(),
                         arguments,
@@ -91,7 +92,7 @@ public List<String> words() {
 
     /** The cluster that the command line and the entries of the jobs ask for. Call it once, before {@link #read}. */
     private JobCluster cluster(Settings ofTopology) {
-        
+
         Settings given = ofTopology.with(settings().all());
         TopologyChoice choice = new TopologyChoice(context().host(), given);
         if (!areOfFile) {
@@ -166,8 +167,12 @@ public List<String> words() {
         RemovalWatch watch = context.watch(clusterName);
         List<Outcome> outcomes;
         try {
-            Optional<RunFolder> run =
-                    recorder.startsJobs(context.clustersOf(clusterName).find(clusterName), cluster, cluster.provisioner(), cluster.directory(), cluster.machines());
+            Optional<RunFolder> run = recorder.startsJobs(
+                    context.clustersOf(clusterName).find(clusterName),
+                    cluster,
+                    cluster.provisioner(),
+                    cluster.directory(),
+                    cluster.machines());
             outcomes = watch.during(() -> jobs.start(cluster, run));
         } catch (RuntimeException e) {
             recorder.failed(e);
@@ -180,7 +185,10 @@ public List<String> words() {
         }
         JobsResult result = new JobsResult(outcomes, context.host()::shown);
         boolean allowsPrivileged = wanted.settings().isOn(JobCluster.ALLOW_PRIVILEGED);
-recorder.startedJobs(cluster.directory(), stored -> new RecordedJobs(cluster, cluster.directory(), jobs.files(), outcomes, allowsPrivileged, stored));
+        recorder.startedJobs(
+                cluster.directory(),
+                stored -> new RecordedJobs(
+                        cluster, cluster.directory(), jobs.files(), outcomes, allowsPrivileged, stored));
         recorder.ended(result.exitCode());
         ServiceTable services = new ServiceTable(context, clusterName);
         if (json) {
@@ -194,45 +202,68 @@ recorder.startedJobs(cluster.directory(), stored -> new RecordedJobs(cluster, cl
         return result.exitCode();
     }
 
-@Override
-public String options() { return "--jobs " + KEYS.stream().map(Key::option).collect(Collectors.joining(" ")); }
+    @Override
+    public String options() {
+        return "--jobs " + KEYS.stream().map(Key::option).collect(Collectors.joining(" "));
+    }
 
-@Override
-public void requireNoOptions() { KEYS.stream().filter(settings()::has).findFirst().ifPresent(key -> { throw WrongSettingException.wrong(key, "expected with a job file, or with --jobs"); }); }
+    @Override
+    public void requireNoOptions() {
+        KEYS.stream().filter(settings()::has).findFirst().ifPresent(key -> {
+            throw WrongSettingException.wrong(key, "expected with a job file, or with --jobs");
+        });
+    }
 
-@Override
-public TopologyChoice choose(Settings ofTopology) {
-wanted = cluster(ofTopology);
-return wanted.choice();
-}
+    @Override
+    public TopologyChoice choose(Settings ofTopology) {
+        wanted = cluster(ofTopology);
+        return wanted.choice();
+    }
 
-@Override
-public Read read() {
-JobCluster cluster = requireNonNull(wanted);
-return new Lasting(read(cluster, new TerminalFrontend(context(), false)), cluster);
-}
+    @Override
+    public Read read() {
+        JobCluster cluster = requireNonNull(wanted);
+        return new Lasting(read(cluster, new TerminalFrontend(context(), false)), cluster);
+    }
 
-private final class Lasting implements Read {
-private final LastingJobs jobs;
-private final JobCluster cluster;
+    private final class Lasting implements Read {
+        private final LastingJobs jobs;
+        private final JobCluster cluster;
 
-Lasting(LastingJobs jobs, JobCluster cluster) { this.jobs = jobs; this.cluster = cluster; }
+        Lasting(LastingJobs jobs, JobCluster cluster) {
+            this.jobs = jobs;
+            this.cluster = cluster;
+        }
 
-@Override
-public Optional<Topology> fit(Topology chosen) { return jobs.fit(chosen); }
+        @Override
+        public Optional<Topology> fit(Topology chosen) {
+            return jobs.fit(chosen);
+        }
 
-@Override
-public List<String> problems() { return refused().problems(); }
+        @Override
+        public List<String> problems() {
+            return refused().problems();
+        }
 
-@Override
-public int exitCode() { return refused().exitCode(); }
+        @Override
+        public int exitCode() {
+            return refused().exitCode();
+        }
 
-private JobsResult refused() { return new JobsResult(jobs.refused(), context().host()::shown); }
+        private JobsResult refused() {
+            return new JobsResult(jobs.refused(), context().host()::shown);
+        }
 
-@Override
-public List<String> startable() { return jobs.startable().stream().map(file -> context().host().shown(file.name())).toList(); }
+        @Override
+        public List<String> startable() {
+            return jobs.startable().stream()
+                    .map(file -> context().host().shown(file.name()))
+                    .toList();
+        }
 
-@Override
-public int start(String name, boolean json) { return StartedJobs.this.start(name, jobs, cluster, json); }
-}
+        @Override
+        public int start(String name, boolean json) {
+            return StartedJobs.this.start(name, jobs, cluster, json);
+        }
+    }
 }

@@ -1,11 +1,11 @@
 package io.nonet.cli.internal.trial;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cli.internal.command.HumanText;
 import io.nonet.cli.internal.command.Terminal;
 import io.nonet.cli.internal.fault.Undisturbed;
 import io.nonet.cli.internal.test.TestInterrupt;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.pipeline.internal.host.Frontend;
 import io.nonet.pipeline.internal.host.TrialDisplay;
 import io.nonet.scenarios.trial.Disturbance;

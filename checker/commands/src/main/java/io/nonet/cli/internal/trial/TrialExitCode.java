@@ -1,9 +1,10 @@
 package io.nonet.cli.internal.trial;
 
 import io.nonet.cli.internal.command.ExitCode;
-import io.nonet.trial.internal.run.TrialOutcome;
-import io.nonet.pipeline.internal.findings.JobResults;
 import io.nonet.observe.Verdict;
+import io.nonet.pipeline.internal.findings.JobResults;
+import io.nonet.trial.internal.run.TrialOutcome;
+
 /** The exit codes of the checker's commands. */
 final class TrialExitCode {
     private TrialExitCode() {}
@@ -11,7 +12,9 @@ final class TrialExitCode {
     /** Returns the exit code of the jobs of a repository, whose accepted findings do not count. */
     public static int of(JobResults results) {
         Verdict verdict = results.report().verdict();
-        return verdict != Verdict.FAILED && results.has(TrialOutcome.End.CRASHED) ? ExitCode.INTERNAL : ExitCode.of(verdict);
+        return verdict != Verdict.FAILED && results.has(TrialOutcome.End.CRASHED)
+                ? ExitCode.INTERNAL
+                : ExitCode.of(verdict);
     }
 
     public static int of(TrialOutcome trial) {

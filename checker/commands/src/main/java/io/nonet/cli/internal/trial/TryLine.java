@@ -1,8 +1,8 @@
 package io.nonet.cli.internal.trial;
 
-import io.nonet.cli.internal.settings.RunKeys;
 import io.nonet.cli.internal.command.HumanText;
 import io.nonet.cli.internal.settings.Key;
+import io.nonet.cli.internal.settings.RunKeys;
 import io.nonet.cli.internal.settings.Settings;
 import io.nonet.cli.internal.settings.TopologyKeys;
 import io.nonet.pipeline.internal.request.TrialKeys;

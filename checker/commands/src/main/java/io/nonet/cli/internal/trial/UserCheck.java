@@ -1,14 +1,14 @@
 package io.nonet.cli.internal.trial;
 
-import io.nonet.cli.internal.test.CheckShell;
-import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cli.internal.command.HumanText;
-import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.support.internal.FileErrors;
 import io.nonet.cli.internal.host.UserShell;
+import io.nonet.cli.internal.test.CheckShell;
+import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.scenarios.trial.JobCheck;
 import io.nonet.scenarios.trial.JobCheck.Moment;
+import io.nonet.support.internal.FileErrors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,13 +19,15 @@ import java.util.stream.Collectors;
 
 /** The shell command of the option {@code --check}. It is connected to a cluster as by {@code nonet env}, and has no input. */
 public final class UserCheck implements JobCheck {
-private final CheckShell check;
+    private final CheckShell check;
 
     private static final int LONGEST_OUTPUT = 300;
 
-    public UserCheck(CliContext context, String command) { this.check = new CheckShell(context, command); }
+    public UserCheck(CliContext context, String command) {
+        this.check = new CheckShell(context, command);
+    }
 
-@Override
+    @Override
     public void check(Moment moment) throws InterruptedException {
         ProcessBuilder shell = check.on(RunningCluster.of(moment.cluster()));
         shell.environment().putAll(variables(moment));

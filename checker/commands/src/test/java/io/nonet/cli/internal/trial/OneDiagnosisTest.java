@@ -1,22 +1,23 @@
 package io.nonet.cli.internal.trial;
 
-import io.nonet.architecture.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.nonet.architecture.Checkout;
 import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.cli.internal.settings.Settings;
+import io.nonet.jobs.internal.prepare.Substitutes;
+import io.nonet.observe.Advice;
 import io.nonet.observe.Diagnosis.Evidence;
 import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Diagnosis.Severity;
-import io.nonet.observe.Observation;
-import io.nonet.observe.Observation.JobTried;
-import io.nonet.observe.Advice;
-import io.nonet.observe.Observation.JobTried.Details;
 import io.nonet.observe.Finding;
 import io.nonet.observe.Location;
+import io.nonet.observe.Observation;
+import io.nonet.observe.Observation.JobTried;
+import io.nonet.observe.Observation.JobTried.Details;
 import io.nonet.observe.Subject;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.Verdict;
@@ -40,7 +41,6 @@ import io.nonet.reports.model.RunReport;
 import io.nonet.reports.model.internal.ProblemWords;
 import io.nonet.reports.model.internal.Words;
 import io.nonet.scenarios.trial.TrialResult;
-import io.nonet.jobs.internal.prepare.Substitutes;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.SavedRounds;
 import io.nonet.trial.internal.run.Ending;

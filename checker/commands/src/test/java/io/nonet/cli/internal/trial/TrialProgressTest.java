@@ -1,9 +1,9 @@
 package io.nonet.cli.internal.trial;
 
-import io.nonet.cli.internal.command.Terminal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cli.TestingTerminal;
+import io.nonet.cli.internal.command.Terminal;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.LogLine;
 import io.nonet.observe.Observation.Step;

@@ -1,13 +1,13 @@
 package io.nonet.pipeline.internal.cluster;
 
+import io.nonet.cli.internal.host.Host;
+import io.nonet.cli.internal.settings.Key;
+import io.nonet.cli.internal.settings.RunKeys;
+import io.nonet.cli.internal.settings.Settings;
 import io.nonet.cli.internal.settings.TopologyChoice;
 import io.nonet.cli.internal.settings.TopologyKeys;
-import io.nonet.cli.internal.settings.RunKeys;
-import io.nonet.cli.internal.settings.Key;
-import io.nonet.cli.internal.settings.Settings;
 import io.nonet.cli.internal.settings.WrongSettingException;
 import io.nonet.pipeline.internal.host.Frontend;
-import io.nonet.cli.internal.host.Host;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.run.Selection;
 import io.nonet.trial.internal.run.Shares;
@@ -62,7 +62,8 @@ public record ClusterChoice(
     public static Optional<Integer> parallel(Settings settings) {
         return settings.number(PARALLEL).map(number -> {
             if (number < 1 || number > Shares.MOST_CLUSTERS) {
-                throw WrongSettingException.wrong(PARALLEL, "expected a number from 1 to " + Shares.MOST_CLUSTERS + ", found " + number);
+                throw WrongSettingException.wrong(
+                        PARALLEL, "expected a number from 1 to " + Shares.MOST_CLUSTERS + ", found " + number);
             }
             return number.intValue();
         });

@@ -1,27 +1,27 @@
 package io.nonet.pipeline.internal.cluster;
 
-import io.nonet.topology.Versions;
+import io.nonet.cli.internal.host.Host;
+import io.nonet.cli.internal.host.InputFile;
+import io.nonet.cli.internal.settings.Key;
+import io.nonet.cli.internal.settings.Settings;
 import io.nonet.cli.internal.settings.TopologyChoice;
 import io.nonet.cli.internal.settings.WrongSettingException;
 import io.nonet.jobs.internal.model.JobModel;
-import io.nonet.jobs.internal.parse.JobRefusal;
-import io.nonet.trial.internal.fit.ClusterFit;
-import io.nonet.trial.internal.fit.FittedCluster;
 import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.model.ObstacleList;
-import io.nonet.cli.internal.settings.Key;
-import io.nonet.cli.internal.settings.Settings;
-import io.nonet.support.internal.FileErrors;
+import io.nonet.jobs.internal.parse.GivenValues;
+import io.nonet.jobs.internal.parse.JobRefusal;
+import io.nonet.jobs.internal.prepare.AdaptedJob;
+import io.nonet.jobs.internal.prepare.PlannedJob;
 import io.nonet.observe.internal.OutputFile;
 import io.nonet.observe.internal.OutputFormat;
-import io.nonet.cli.internal.host.Host;
-import io.nonet.cli.internal.host.InputFile;
-import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.jobs.internal.prepare.PlannedJob;
-import io.nonet.jobs.internal.parse.GivenValues;
+import io.nonet.support.internal.FileErrors;
 import io.nonet.topology.Topology;
+import io.nonet.topology.Versions;
 import io.nonet.topology.file.TopologyFile;
+import io.nonet.trial.internal.fit.ClusterFit;
+import io.nonet.trial.internal.fit.FittedCluster;
 import io.nonet.trial.internal.run.OldVersions;
 import io.nonet.trial.internal.run.ParsedJobs;
 import java.io.IOException;
@@ -54,7 +54,8 @@ public record JobCluster(Host host, Settings settings, TopologyChoice choice) {
     private void refuse(List<Key> keys, String when) {
         for (Key key : keys) {
             if (settings.isOn(key)) {
-                throw WrongSettingException.wrong(key, "has no effect " + when + ", since Nonet does not choose the clients then");
+                throw WrongSettingException.wrong(
+                        key, "has no effect " + when + ", since Nonet does not choose the clients then");
             }
         }
     }
@@ -62,9 +63,7 @@ public record JobCluster(Host host, Settings settings, TopologyChoice choice) {
     /** Refuses them if the user has chosen the clients, or if the topology could not be saved. */
     public void requireUsable(Topology base) {
         if (!choice.leavesClientsOpen()) {
-            requireNoOptions(
-                    base,
-                    base.like().isPresent() ? "with --like" : "with a topology file of your own");
+            requireNoOptions(base, base.like().isPresent() ? "with --like" : "with a topology file of your own");
         }
         requireSavable();
     }

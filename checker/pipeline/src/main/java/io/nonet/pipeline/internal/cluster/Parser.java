@@ -1,21 +1,21 @@
 package io.nonet.pipeline.internal.cluster;
 
-import io.nonet.jobs.internal.prepare.JobObstacles;
-import io.nonet.jobs.internal.parse.JobRefusal;
-import io.nonet.jobs.internal.prepare.JobAdapter;
+import io.nonet.cli.internal.host.Host;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.docker.internal.LoneMachine;
-import io.nonet.trial.internal.fit.ClusterFit;
-import io.nonet.cli.internal.host.Host;
-import io.nonet.scenarios.trial.internal.DryRun;
+import io.nonet.jobs.internal.parse.GivenValues;
+import io.nonet.jobs.internal.parse.JobParser;
+import io.nonet.jobs.internal.parse.JobRefusal;
 import io.nonet.jobs.internal.prepare.AdaptedJob;
+import io.nonet.jobs.internal.prepare.JobAdapter;
+import io.nonet.jobs.internal.prepare.JobObstacles;
+import io.nonet.scenarios.trial.internal.DryRun;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.jobs.internal.parse.JobParser;
-import io.nonet.jobs.internal.parse.GivenValues;
-import io.nonet.trial.internal.run.SharedVariables;
 import io.nonet.topology.Topology;
+import io.nonet.trial.internal.fit.ClusterFit;
 import io.nonet.trial.internal.run.ParsedJobs;
+import io.nonet.trial.internal.run.SharedVariables;
 import io.nonet.trial.internal.suspect.Suspicions;
 import java.util.List;
 
@@ -53,7 +53,8 @@ public final class Parser implements AutoCloseable {
                 .toList();
         Topology topology = ClusterFit.complete(base, complete).topology();
         try {
-            Parallel.forEach(VALIDATIONS_AT_ONCE, complete, job -> JobObstacles.requireValid(job, lone.machine(), topology));
+            Parallel.forEach(
+                    VALIDATIONS_AT_ONCE, complete, job -> JobObstacles.requireValid(job, lone.machine(), topology));
         } catch (JobFileException e) {
             throw new JobRefusal(JobRefusal.obstacle(e).changing(text -> JobCluster.withoutSecrets(jobs, text)));
         }

@@ -2,12 +2,12 @@ package io.nonet.pipeline.internal.findings;
 
 import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.model.Origin;
-import io.nonet.observe.Diagnosis.Problem;
-import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Advice;
-import io.nonet.observe.Observation.JobTried.Details;
+import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Finding;
 import io.nonet.observe.Location;
+import io.nonet.observe.Observation.JobTried;
+import io.nonet.observe.Observation.JobTried.Details;
 import io.nonet.pipeline.internal.report.JobFinding;
 import io.nonet.pipeline.internal.report.JobFinding.Kind;
 import io.nonet.pipeline.internal.repository.Accepted;

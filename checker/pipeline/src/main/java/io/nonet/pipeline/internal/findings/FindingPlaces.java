@@ -1,14 +1,14 @@
 package io.nonet.pipeline.internal.findings;
 
-import io.nonet.pipeline.internal.repository.Accepted;
-import io.nonet.pipeline.internal.report.JobFinding.Kind;
-import io.nonet.pipeline.internal.report.JobFinding;
-import io.nonet.observe.Diagnosis.Problem;
-import io.nonet.observe.Advice;
-import io.nonet.observe.Location;
 import io.nonet.cli.internal.host.InputFile;
 import io.nonet.cli.internal.host.InputFile.WrongFileException;
+import io.nonet.observe.Advice;
+import io.nonet.observe.Diagnosis.Problem;
+import io.nonet.observe.Location;
+import io.nonet.pipeline.internal.report.JobFinding;
+import io.nonet.pipeline.internal.report.JobFinding.Kind;
 import io.nonet.pipeline.internal.report.JobFinding.Place;
+import io.nonet.pipeline.internal.repository.Accepted;
 import io.nonet.pipeline.internal.repository.Changes;
 import io.nonet.trial.internal.edit.AdviceLines;
 import java.nio.file.Path;
@@ -187,12 +187,19 @@ record FindingPlaces(
         }
     }
 
-
     /** @param problem the one that it shows */
     static JobFinding finish(Draft draft, FindingPlaces places, List<Accepted> accepted, Optional<Problem> problem) {
         Optional<String> reason = draft.acceptedBecause(accepted);
         List<Place> where = places.of(draft, problem, draft.kind() == Kind.FAILURE && reason.isEmpty());
-        return new JobFinding(draft.type().id(), draft.kind(), draft.step(), draft.text(), draft.excerpt(), where, draft.advice(), problem, reason);
+        return new JobFinding(
+                draft.type().id(),
+                draft.kind(),
+                draft.step(),
+                draft.text(),
+                draft.excerpt(),
+                where,
+                draft.advice(),
+                problem,
+                reason);
     }
-
 }

@@ -1,9 +1,9 @@
 package io.nonet.pipeline.internal.findings;
 
-import io.nonet.junit.internal.FailureWords;
-import io.nonet.trial.internal.fit.FittedCluster;
 import io.nonet.jobs.internal.model.Obstacle;
+import io.nonet.jobs.internal.prepare.Substitutes;
 import io.nonet.jobs.internal.standin.PlaceholderTexts;
+import io.nonet.junit.internal.FailureWords;
 import io.nonet.observe.Diagnosis;
 import io.nonet.observe.Finding;
 import io.nonet.pipeline.internal.read.Refusal;
@@ -14,8 +14,8 @@ import io.nonet.pipeline.internal.repository.Accepted;
 import io.nonet.pipeline.internal.repository.Reasons;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.scenarios.trial.internal.DryRun;
-import io.nonet.jobs.internal.prepare.Substitutes;
 import io.nonet.trial.internal.finding.FindingType;
+import io.nonet.trial.internal.fit.FittedCluster;
 import io.nonet.trial.internal.run.TrialOutcome;
 import io.nonet.trial.internal.run.TrialOutcome.End;
 import java.time.Duration;
@@ -76,7 +76,11 @@ record JobFindings(
         if (refusal.type != FindingType.CANNOT_RUN) {
             return refused(refusal.type, FailureWords.reason(refusal));
         }
-        JobFinding finding = FindingPlaces.finish(Draft.ofObstacle(refusal.type, firstStep, "", Obstacle.of(FailureWords.reason(refusal))), places.onlyEntry(), accepted, Optional.empty());
+        JobFinding finding = FindingPlaces.finish(
+                Draft.ofObstacle(refusal.type, firstStep, "", Obstacle.of(FailureWords.reason(refusal))),
+                places.onlyEntry(),
+                accepted,
+                Optional.empty());
         return withoutRun("cannot run", List.of(finding), false, List.of());
     }
 
@@ -188,6 +192,7 @@ record JobFindings(
 
     /** @param file its name; empty if it is not known */
     private JobFinding first(FindingType type, String file, Obstacle reason) {
-        return FindingPlaces.finish(Draft.ofObstacle(type, firstStep, file, reason), places, accepted, Optional.empty());
+        return FindingPlaces.finish(
+                Draft.ofObstacle(type, firstStep, file, reason), places, accepted, Optional.empty());
     }
 }

@@ -1,27 +1,27 @@
 package io.nonet.pipeline.internal.findings;
 
-import io.nonet.pipeline.internal.repository.GitFolder;
-import io.nonet.pipeline.internal.report.JobFinding;
-import io.nonet.junit.internal.FailureWords;
 import static java.util.Objects.requireNonNull;
 
+import io.nonet.cli.internal.host.Host;
 import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.render.Recipe;
-import io.nonet.support.internal.VisibleText;
-import io.nonet.cli.internal.host.Host;
+import io.nonet.junit.internal.FailureWords;
 import io.nonet.pipeline.internal.read.JobList;
 import io.nonet.pipeline.internal.read.JobPaths;
 import io.nonet.pipeline.internal.read.ReadJob;
 import io.nonet.pipeline.internal.read.Refusal;
 import io.nonet.pipeline.internal.read.Repository;
+import io.nonet.pipeline.internal.report.JobFinding;
 import io.nonet.pipeline.internal.report.JobFinding.Place;
 import io.nonet.pipeline.internal.report.JobReport;
 import io.nonet.pipeline.internal.report.JobReport.Status;
 import io.nonet.pipeline.internal.report.RepositoryReport;
 import io.nonet.pipeline.internal.repository.ChangedJobs;
 import io.nonet.pipeline.internal.repository.Changes;
+import io.nonet.pipeline.internal.repository.GitFolder;
 import io.nonet.pipeline.internal.repository.JobEntry;
 import io.nonet.scenarios.trial.internal.DryRun;
+import io.nonet.support.internal.VisibleText;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.run.TrialOutcome;
 import java.nio.file.Path;
@@ -107,7 +107,8 @@ public final class JobResults {
         if (repository.isEmpty()) {
             dryRuns.put(
                     entry.name(),
-                    List.of(DryRun.refused(entry.files().get(0).toString(), Obstacle.of(FailureWords.reason(refusal)))));
+                    List.of(DryRun.refused(
+                            entry.files().get(0).toString(), Obstacle.of(FailureWords.reason(refusal)))));
         }
         add(entry, () -> findings(entry, List.of()).refused(refusal));
     }

@@ -1,14 +1,14 @@
 package io.nonet.pipeline.internal.findings;
 
+import io.nonet.cli.internal.host.Host;
 import io.nonet.observe.RunFolder;
-import io.nonet.support.internal.FileErrors;
 import io.nonet.observe.internal.OutputFile;
 import io.nonet.observe.internal.SummaryFile;
-import io.nonet.cli.internal.host.Host;
 import io.nonet.pipeline.internal.report.RepositoryPage;
 import io.nonet.pipeline.internal.report.RepositoryReport;
 import io.nonet.reports.RunIndex;
 import io.nonet.reports.model.RunReader;
+import io.nonet.support.internal.FileErrors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

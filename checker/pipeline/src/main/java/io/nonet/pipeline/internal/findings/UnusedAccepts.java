@@ -1,9 +1,9 @@
 package io.nonet.pipeline.internal.findings;
 
-import io.nonet.cli.internal.settings.RunKeys;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cli.internal.settings.Key;
+import io.nonet.cli.internal.settings.RunKeys;
 import io.nonet.cli.internal.settings.Settings;
 import io.nonet.pipeline.internal.cluster.ClusterChoice;
 import io.nonet.pipeline.internal.report.JobFinding;

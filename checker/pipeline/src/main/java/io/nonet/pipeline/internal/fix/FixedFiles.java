@@ -1,10 +1,10 @@
 package io.nonet.pipeline.internal.fix;
 
-import io.nonet.junit.internal.FailureWords;
 import static java.util.Objects.requireNonNull;
 
-import io.nonet.jobs.internal.edit.NotEditableException;
 import io.nonet.cli.internal.host.InputFile.WrongFileException;
+import io.nonet.jobs.internal.edit.NotEditableException;
+import io.nonet.junit.internal.FailureWords;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
 import java.nio.file.Path;

@@ -3,11 +3,11 @@ package io.nonet.pipeline.internal.fix;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import io.nonet.jobs.internal.edit.NotEditableException;
-import io.nonet.support.internal.FileErrors;
 import io.nonet.cli.internal.host.InputFile.WrongFileException;
+import io.nonet.jobs.internal.edit.NotEditableException;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.support.internal.FileErrors;
 import io.nonet.support.internal.Utf8;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,7 +1,7 @@
 package io.nonet.pipeline.internal.host;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.JobCheck;
 import java.io.InputStream;

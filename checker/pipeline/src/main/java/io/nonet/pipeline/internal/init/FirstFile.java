@@ -1,15 +1,15 @@
 package io.nonet.pipeline.internal.init;
 
+import io.nonet.cli.internal.settings.Key;
 import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.render.Program;
 import io.nonet.jobs.internal.render.Recipe;
-import io.nonet.cli.internal.settings.Key;
 import io.nonet.jobs.internal.standin.PlaceholderTexts;
-import io.nonet.support.internal.VisibleText;
 import io.nonet.pipeline.internal.repository.Accepted;
 import io.nonet.pipeline.internal.repository.JobSearch;
 import io.nonet.pipeline.internal.repository.Reasons;
 import io.nonet.pipeline.internal.repository.YamlText;
+import io.nonet.support.internal.VisibleText;
 import io.nonet.topology.names.internal.VersionNumber;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.Phrases;

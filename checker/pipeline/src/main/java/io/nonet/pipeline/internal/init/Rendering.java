@@ -1,7 +1,7 @@
 package io.nonet.pipeline.internal.init;
 
-import io.nonet.jobs.internal.render.Recipe;
 import io.nonet.jobs.internal.model.TemplateLanguage;
+import io.nonet.jobs.internal.render.Recipe;
 import java.util.List;
 
 /**

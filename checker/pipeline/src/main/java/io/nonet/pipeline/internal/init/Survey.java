@@ -1,22 +1,21 @@
 package io.nonet.pipeline.internal.init;
 
-import io.nonet.junit.internal.FailureWords;
 import static java.util.Objects.requireNonNull;
 
+import io.nonet.cli.internal.host.Host;
+import io.nonet.cli.internal.host.UserShell;
+import io.nonet.cli.internal.settings.Key;
+import io.nonet.cli.internal.settings.Settings;
+import io.nonet.cli.internal.settings.TopologyChoice;
+import io.nonet.cli.internal.settings.TopologyKeys;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.jobs.internal.image.TaskImages;
 import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.model.TemplateLanguage;
-import io.nonet.cli.internal.settings.Key;
-import io.nonet.cli.internal.settings.Settings;
-import io.nonet.support.internal.VisibleText;
+import io.nonet.junit.internal.FailureWords;
 import io.nonet.pipeline.internal.cluster.JobCluster;
 import io.nonet.pipeline.internal.cluster.Parser;
-import io.nonet.cli.internal.settings.TopologyChoice;
-import io.nonet.cli.internal.settings.TopologyKeys;
-import io.nonet.cli.internal.host.Host;
 import io.nonet.pipeline.internal.host.Sources;
-import io.nonet.cli.internal.host.UserShell;
 import io.nonet.pipeline.internal.read.JobPaths;
 import io.nonet.pipeline.internal.repository.JobSearch;
 import io.nonet.pipeline.internal.repository.Render;
@@ -24,6 +23,7 @@ import io.nonet.scenarios.trial.internal.DryRun;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.JobNeeds;
+import io.nonet.support.internal.VisibleText;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.advice.DryRunNotes;
 import io.nonet.trial.internal.finding.FindingType;

@@ -49,8 +49,7 @@ final class CommonClusters {
     private static boolean fit(Topology first, Topology second) {
         Map<String, List<Object>> volumes = volumes(first);
         return rest(first).equals(rest(second))
-                && first.namesVersion(Agent.NOMAD)
-                        == second.namesVersion(Agent.NOMAD)
+                && first.namesVersion(Agent.NOMAD) == second.namesVersion(Agent.NOMAD)
                 && volumes.size() + volumes(second).size() <= MOST_ENTRIES
                 && volumes(second).entrySet().stream()
                         .allMatch(volume -> volumes.getOrDefault(volume.getKey(), volume.getValue())

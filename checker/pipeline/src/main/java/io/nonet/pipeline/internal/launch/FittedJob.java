@@ -1,9 +1,9 @@
 package io.nonet.pipeline.internal.launch;
 
-import io.nonet.trial.internal.fit.FittedCluster;
 import io.nonet.jobs.internal.model.ObstacleList;
 import io.nonet.pipeline.internal.read.ReadJob;
 import io.nonet.topology.Topology;
+import io.nonet.trial.internal.fit.FittedCluster;
 import io.nonet.trial.internal.run.ParsedJobs;
 import io.nonet.trial.internal.run.TrialRequest;
 import java.util.List;

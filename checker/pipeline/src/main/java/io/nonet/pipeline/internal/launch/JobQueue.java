@@ -1,17 +1,17 @@
 package io.nonet.pipeline.internal.launch;
 
-import io.nonet.cluster.internal.RepeatedWork;
-import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.cluster.internal.Parallel;
-import io.nonet.docker.internal.EngineCapacity;
-import io.nonet.observe.Verdict;
-import io.nonet.support.internal.VisibleText;
 import io.nonet.cli.internal.host.CommandReport;
-import io.nonet.pipeline.internal.findings.JobResults;
-import io.nonet.pipeline.internal.host.Frontend;
 import io.nonet.cli.internal.host.Host;
 import io.nonet.cli.internal.host.InterruptHandler;
+import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.RepeatedWork;
+import io.nonet.docker.internal.EngineCapacity;
 import io.nonet.jobs.internal.prepare.AdaptedJob;
+import io.nonet.observe.Verdict;
+import io.nonet.pipeline.internal.findings.JobResults;
+import io.nonet.pipeline.internal.host.Frontend;
+import io.nonet.support.internal.VisibleText;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.run.Shares;

@@ -2,8 +2,8 @@ package io.nonet.pipeline.internal.launch;
 
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.jobs.internal.model.GroupBlock;
-import io.nonet.junit.ReusableCluster;
 import io.nonet.jobs.internal.prepare.AdaptedJob;
+import io.nonet.junit.ReusableCluster;
 import io.nonet.scenarios.workload.JobNeeds;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
@@ -80,8 +80,7 @@ final class KeptClusters {
     /** A job's verdict depends on whether the version of its cluster was named. */
     private static boolean fits(ReusableCluster cluster, Topology shape) {
         return cluster.topology().equals(shape)
-                && cluster.topology().namesVersion(Agent.NOMAD)
-                        == shape.namesVersion(Agent.NOMAD);
+                && cluster.topology().namesVersion(Agent.NOMAD) == shape.namesVersion(Agent.NOMAD);
     }
 
     void removeAll() {

@@ -1,8 +1,8 @@
 package io.nonet.pipeline.internal.launch;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Waiting;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.junit.ClusterRun;
 import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Observation.JobTried;

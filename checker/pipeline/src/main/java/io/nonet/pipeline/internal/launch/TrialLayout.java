@@ -1,15 +1,15 @@
 package io.nonet.pipeline.internal.launch;
 
+import io.nonet.cli.internal.host.Host;
+import io.nonet.cli.internal.host.StepPrinter;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.docker.internal.EngineCapacity;
 import io.nonet.jobs.internal.image.TaskImages;
 import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.observe.Timeline;
 import io.nonet.pipeline.internal.cluster.ClusterChoice;
-import io.nonet.cli.internal.host.Host;
-import io.nonet.cli.internal.host.StepPrinter;
 import io.nonet.scenarios.trial.Disturbance;
-import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.run.Shares;
 import io.nonet.trial.internal.run.SmallestTopology;

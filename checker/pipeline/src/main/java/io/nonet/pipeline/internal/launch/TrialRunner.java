@@ -1,15 +1,18 @@
 package io.nonet.pipeline.internal.launch;
 
-import io.nonet.pipeline.internal.cluster.JobCluster;
-import io.nonet.junit.internal.FailureWords;
-import io.nonet.jobs.internal.parse.JobRefusal;
-import io.nonet.cluster.internal.RepeatedWork;
+import io.nonet.cli.internal.host.CommandReport;
+import io.nonet.cli.internal.host.ErrorKind;
+import io.nonet.cli.internal.host.Host;
 import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.RepeatedWork;
 import io.nonet.cluster.internal.ShutdownHook;
 import io.nonet.image.internal.ImageRecipe;
 import io.nonet.jobs.internal.image.TaskImages;
 import io.nonet.jobs.internal.model.Obstacle;
+import io.nonet.jobs.internal.parse.JobRefusal;
+import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.junit.ClusterRun;
+import io.nonet.junit.internal.FailureWords;
 import io.nonet.observe.Diagnosis;
 import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Observation.Diagnosed;
@@ -20,16 +23,13 @@ import io.nonet.observe.Timeline;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.files.internal.RunFileException;
 import io.nonet.pipeline.internal.cluster.ClusterChoice;
-import io.nonet.cli.internal.host.CommandReport;
+import io.nonet.pipeline.internal.cluster.JobCluster;
 import io.nonet.pipeline.internal.findings.Pages;
-import io.nonet.cli.internal.host.ErrorKind;
 import io.nonet.pipeline.internal.host.Frontend;
-import io.nonet.cli.internal.host.Host;
 import io.nonet.pipeline.internal.host.TrialDisplay;
 import io.nonet.scenarios.trial.Balancer;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.TrialResult;
-import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.finding.FindingType;
@@ -326,8 +326,8 @@ public final class TrialRunner {
             return TrialOutcome.refused(request, JobRefusal.obstacle(refusal).changing(request::withoutSecrets));
         }
         ErrorKind kind = ErrorKind.of(failure);
-        String reason =
-                request.withoutSecrets(kind == ErrorKind.BUG ? "Internal error: " + failure : FailureWords.reason(failure));
+        String reason = request.withoutSecrets(
+                kind == ErrorKind.BUG ? "Internal error: " + failure : FailureWords.reason(failure));
         return kind == ErrorKind.WRONG_INPUT
                 ? TrialOutcome.refused(request, Obstacle.of(reason))
                 : TrialOutcome.without(request, end(kind), ending(kind, reason));

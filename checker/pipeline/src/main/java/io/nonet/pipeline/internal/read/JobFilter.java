@@ -1,10 +1,10 @@
 package io.nonet.pipeline.internal.read;
 
-import io.nonet.cli.internal.settings.Settings;
-import io.nonet.jobs.internal.values.Hidden;
-import io.nonet.cli.internal.settings.TopologyChoice;
-import io.nonet.pipeline.internal.host.Frontend;
 import io.nonet.cli.internal.host.Host;
+import io.nonet.cli.internal.settings.Settings;
+import io.nonet.cli.internal.settings.TopologyChoice;
+import io.nonet.jobs.internal.values.Hidden;
+import io.nonet.pipeline.internal.host.Frontend;
 import io.nonet.pipeline.internal.repository.ChangedJobs;
 import io.nonet.pipeline.internal.repository.Changes;
 import io.nonet.pipeline.internal.repository.DeclaredSecrets;

@@ -1,11 +1,11 @@
 package io.nonet.pipeline.internal.read;
 
+import io.nonet.jobs.internal.parse.JobSource;
 import io.nonet.junit.internal.FailureWords;
 import io.nonet.pipeline.internal.host.Frontend;
 import io.nonet.pipeline.internal.repository.JobSearch;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.jobs.internal.parse.JobSource;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,27 +1,27 @@
 package io.nonet.pipeline.internal.read;
 
-import io.nonet.cli.internal.settings.RunKeys;
-import io.nonet.cli.internal.settings.WrongSettingException;
-import io.nonet.junit.internal.FailureWords;
 import static java.util.Objects.requireNonNull;
 
+import io.nonet.cli.internal.host.Host;
+import io.nonet.cli.internal.settings.RunKeys;
 import io.nonet.cli.internal.settings.Settings;
+import io.nonet.cli.internal.settings.TopologyChoice;
+import io.nonet.cli.internal.settings.WrongSettingException;
+import io.nonet.junit.internal.FailureWords;
 import io.nonet.pipeline.internal.cluster.ClusterChoice;
 import io.nonet.pipeline.internal.cluster.JobCluster;
-import io.nonet.cli.internal.settings.TopologyChoice;
 import io.nonet.pipeline.internal.host.Frontend;
-import io.nonet.cli.internal.host.Host;
 import io.nonet.pipeline.internal.repository.JobEntry;
+import io.nonet.pipeline.internal.request.JobSettings;
 import io.nonet.pipeline.internal.request.RequestReader;
 import io.nonet.pipeline.internal.request.TrialKeys;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.pipeline.internal.request.JobSettings;
-import io.nonet.trial.internal.run.SharedVariables;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.git.OldFiles;
 import io.nonet.trial.internal.run.KnownGoodJob;
+import io.nonet.trial.internal.run.SharedVariables;
 import io.nonet.trial.internal.run.TrialRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,7 +88,8 @@ public final class LooseFiles implements JobList {
         this.named = List.copyOf(named);
         this.isDryRun = isDryRun;
         if (isDryRun && settings.has(JobCluster.SAVE_TOPOLOGY) && paths.size() > 1) {
-            throw WrongSettingException.wrong(JobCluster.SAVE_TOPOLOGY, "expected one job file with --dry-run, found " + paths.size());
+            throw WrongSettingException.wrong(
+                    JobCluster.SAVE_TOPOLOGY, "expected one job file with --dry-run, found " + paths.size());
         }
         new JobCluster(host, settings, topology).requireSavable();
         this.jobs = isDryRun

@@ -1,13 +1,13 @@
 package io.nonet.pipeline.internal.read;
 
-import io.nonet.cli.internal.settings.Settings;
-import io.nonet.pipeline.internal.host.Frontend;
 import io.nonet.cli.internal.host.Host;
+import io.nonet.cli.internal.settings.Settings;
+import io.nonet.jobs.internal.parse.JobSource;
+import io.nonet.pipeline.internal.host.Frontend;
+import io.nonet.pipeline.internal.request.JobSettings;
 import io.nonet.pipeline.internal.request.TrialKeys;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.pipeline.internal.request.JobSettings;
-import io.nonet.jobs.internal.parse.JobSource;
 import io.nonet.trial.internal.git.OldFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;

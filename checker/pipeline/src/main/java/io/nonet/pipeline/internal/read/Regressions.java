@@ -1,29 +1,29 @@
 package io.nonet.pipeline.internal.read;
 
-import io.nonet.jobs.internal.mistakes.References;
-import io.nonet.jobs.internal.outline.FileScope;
-import io.nonet.jobs.internal.outline.ReadFiles;
-import io.nonet.jobs.internal.outline.Reading;
+import io.nonet.cli.internal.host.InputFile;
+import io.nonet.cli.internal.host.InputFile.WrongFileException;
 import io.nonet.cli.internal.settings.Setting;
 import io.nonet.cli.internal.settings.Setting.Given;
 import io.nonet.cli.internal.settings.Setting.Source;
 import io.nonet.cli.internal.settings.Settings;
 import io.nonet.cli.internal.settings.WrongSettingException;
+import io.nonet.jobs.internal.mistakes.References;
+import io.nonet.jobs.internal.outline.FileScope;
+import io.nonet.jobs.internal.outline.ReadFiles;
+import io.nonet.jobs.internal.outline.Reading;
+import io.nonet.jobs.internal.parse.GivenValues;
+import io.nonet.jobs.internal.parse.JobSource;
+import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.jobs.internal.standin.PlaceholderTexts;
-import io.nonet.cli.internal.host.InputFile;
-import io.nonet.cli.internal.host.InputFile.WrongFileException;
 import io.nonet.pipeline.internal.repository.ChangedJobs;
 import io.nonet.pipeline.internal.repository.Changes;
 import io.nonet.pipeline.internal.repository.JobEntry;
 import io.nonet.pipeline.internal.repository.Render;
-import io.nonet.jobs.internal.prepare.AdaptedJob;
+import io.nonet.pipeline.internal.request.JobSettings;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.pipeline.internal.request.JobSettings;
-import io.nonet.jobs.internal.parse.JobSource;
-import io.nonet.jobs.internal.parse.GivenValues;
-import io.nonet.trial.internal.run.SharedVariables;
 import io.nonet.trial.internal.git.OldFiles;
+import io.nonet.trial.internal.run.SharedVariables;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -193,7 +193,8 @@ public final class Regressions {
                             .orElseGet(() -> JobFile.read(one)))
                     .map(one -> JobSettings.apply(
                             settings,
-                            JobSource.of(one).withReading(reading.in(scope.in(tree)).asOldVersion())))
+                            JobSource.of(one)
+                                    .withReading(reading.in(scope.in(tree)).asOldVersion())))
                     .toList();
             return Optional.of(
                     new Version(parser.apply(SharedVariables.declare(files).get(0))));

@@ -1,34 +1,34 @@
 package io.nonet.pipeline.internal.read;
 
-import io.nonet.cli.internal.settings.RunKeys;
-import io.nonet.junit.internal.FailureWords;
-import io.nonet.jobs.internal.outline.FileScope;
-import io.nonet.jobs.internal.outline.Reading;
-import io.nonet.cli.internal.settings.Setting;
-import io.nonet.cli.internal.settings.Settings;
-import io.nonet.cli.internal.settings.WrongSettingException;
-import io.nonet.jobs.internal.values.Hidden;
-import io.nonet.observe.Redaction;
-import io.nonet.support.internal.VisibleText;
-import io.nonet.pipeline.internal.cluster.ClusterChoice;
-import io.nonet.pipeline.internal.cluster.JobCluster;
-import io.nonet.cli.internal.settings.TopologyChoice;
 import io.nonet.cli.internal.host.ErrorKind;
-import io.nonet.pipeline.internal.host.Frontend;
 import io.nonet.cli.internal.host.Host;
 import io.nonet.cli.internal.host.InputFile;
 import io.nonet.cli.internal.host.InputFile.WrongFileException;
+import io.nonet.cli.internal.settings.RunKeys;
+import io.nonet.cli.internal.settings.Setting;
+import io.nonet.cli.internal.settings.Settings;
+import io.nonet.cli.internal.settings.TopologyChoice;
+import io.nonet.cli.internal.settings.WrongSettingException;
+import io.nonet.jobs.internal.outline.FileScope;
+import io.nonet.jobs.internal.outline.Reading;
+import io.nonet.jobs.internal.parse.GivenValues;
+import io.nonet.jobs.internal.parse.JobSource;
+import io.nonet.jobs.internal.values.Hidden;
+import io.nonet.junit.internal.FailureWords;
+import io.nonet.observe.Redaction;
+import io.nonet.pipeline.internal.cluster.ClusterChoice;
+import io.nonet.pipeline.internal.cluster.JobCluster;
+import io.nonet.pipeline.internal.host.Frontend;
 import io.nonet.pipeline.internal.repository.ChangedJobs;
 import io.nonet.pipeline.internal.repository.JobEntry;
 import io.nonet.pipeline.internal.repository.JobsFile;
 import io.nonet.pipeline.internal.repository.Render;
+import io.nonet.pipeline.internal.request.JobSettings;
 import io.nonet.pipeline.internal.request.RequestReader;
 import io.nonet.pipeline.internal.request.TrialKeys;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.pipeline.internal.request.JobSettings;
-import io.nonet.jobs.internal.parse.JobSource;
-import io.nonet.jobs.internal.parse.GivenValues;
+import io.nonet.support.internal.VisibleText;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.git.Git;
@@ -112,7 +112,8 @@ public record Repository(
                         .map(Setting::line)
                         .orElse(job.line());
                 throw file.wrong(
-                        line, "job " + job.name() + ": " + FailureWords.reason(e).replaceFirst("^--", ""));
+                        line,
+                        "job " + job.name() + ": " + FailureWords.reason(e).replaceFirst("^--", ""));
             }
         }
     }
@@ -173,8 +174,11 @@ public record Repository(
         List<JobFile> files = entry.files().stream()
                 .map(path -> JobSettings.apply(
                         settings,
-                        JobSource.of(entry.render().isPresent() ? render(entry, path, settings) : JobPaths.read(path, shown(path))).withReading(
-                                readingOf(path))))
+                        JobSource.of(
+                                        entry.render().isPresent()
+                                                ? render(entry, path, settings)
+                                                : JobPaths.read(path, shown(path)))
+                                .withReading(readingOf(path))))
                 .map(choice::mark)
                 .toList();
         TrialRequest request = request(settings, files, git)

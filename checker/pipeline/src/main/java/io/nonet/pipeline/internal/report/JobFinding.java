@@ -1,7 +1,7 @@
 package io.nonet.pipeline.internal.report;
 
-import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Advice;
+import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.reports.model.internal.ProblemWords;
 import io.nonet.reports.model.internal.Words;
 import java.util.List;
@@ -34,7 +34,6 @@ public record JobFinding(
 
     /** The step of the gaps that hold however the disturbances have ended. */
     public static final String GAPS = "gaps";
-
 
     public JobFinding {
         places = List.copyOf(places);

@@ -1,19 +1,19 @@
 package io.nonet.pipeline.internal.repository;
 
-import io.nonet.topology.profiles.internal.FolderReader;
+import io.nonet.cli.internal.host.InputFile;
+import io.nonet.cli.internal.host.InputFile.WrongFileException;
+import io.nonet.cli.internal.settings.TopologyKeys;
 import io.nonet.jobs.internal.outline.FileScope;
 import io.nonet.jobs.internal.outline.ReadFiles;
 import io.nonet.jobs.internal.render.Recipe;
-import io.nonet.pipeline.internal.request.InputKeys;
-import io.nonet.cli.internal.settings.TopologyKeys;
-import io.nonet.cli.internal.host.InputFile;
-import io.nonet.cli.internal.host.InputFile.WrongFileException;
 import io.nonet.pipeline.internal.host.Sources;
+import io.nonet.pipeline.internal.request.InputKeys;
 import io.nonet.pipeline.internal.request.TrialKeys;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.file.TopologyFile;
 import io.nonet.topology.file.TopologyFileException;
+import io.nonet.topology.profiles.internal.FolderReader;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -57,7 +57,8 @@ final class ChangedInputs {
                 },
                 like -> like.map(named -> {
                     configuration.accept(folder.resolve(named));
-                    return FolderReader.installed().read(folder.resolve(named), named, TopologyFile.likeVars("", text, any -> "{}"));
+                    return FolderReader.installed()
+                            .read(folder.resolve(named), named, TopologyFile.likeVars("", text, any -> "{}"));
                 }));
     }
 

@@ -1,12 +1,12 @@
 package io.nonet.pipeline.internal.repository;
 
-import io.nonet.jobs.internal.outline.HclOutline;
-import io.nonet.pipeline.internal.request.InputKeys;
-import io.nonet.cli.internal.settings.Setting;
-import io.nonet.cli.internal.settings.Settings;
 import io.nonet.cli.internal.host.InputFile;
 import io.nonet.cli.internal.host.InputFile.WrongFileException;
+import io.nonet.cli.internal.settings.Setting;
+import io.nonet.cli.internal.settings.Settings;
+import io.nonet.jobs.internal.outline.HclOutline;
 import io.nonet.pipeline.internal.host.Sources;
+import io.nonet.pipeline.internal.request.InputKeys;
 import io.nonet.pipeline.internal.terraform.TerraformCode;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;

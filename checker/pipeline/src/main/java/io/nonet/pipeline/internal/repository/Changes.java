@@ -1,11 +1,11 @@
 package io.nonet.pipeline.internal.repository;
 
+import io.nonet.cli.internal.host.InputFile;
 import io.nonet.jobs.internal.outline.FileScope;
 import io.nonet.jobs.internal.outline.ReadFiles;
-import io.nonet.cli.internal.host.InputFile;
 import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.topology.settings.internal.HclLexer;
 import io.nonet.support.internal.Utf8;
+import io.nonet.topology.settings.internal.HclLexer;
 import io.nonet.trial.internal.git.Git;
 import io.nonet.trial.internal.git.Git.Answer;
 import java.nio.file.Files;

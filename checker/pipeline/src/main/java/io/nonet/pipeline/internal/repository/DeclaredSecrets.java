@@ -1,11 +1,11 @@
 package io.nonet.pipeline.internal.repository;
 
-import io.nonet.pipeline.internal.request.InputKeys;
+import io.nonet.cli.internal.host.InputFile.WrongFileException;
 import io.nonet.cli.internal.settings.Key;
 import io.nonet.cli.internal.settings.Setting.Given;
 import io.nonet.cli.internal.settings.Setting.Source;
 import io.nonet.jobs.internal.values.SecretValues;
-import io.nonet.cli.internal.host.InputFile.WrongFileException;
+import io.nonet.pipeline.internal.request.InputKeys;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.JobNeeds;
 import io.nonet.scenarios.workload.VaultNeeds;

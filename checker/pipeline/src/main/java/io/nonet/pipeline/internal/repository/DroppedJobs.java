@@ -1,7 +1,7 @@
 package io.nonet.pipeline.internal.repository;
 
-import io.nonet.cli.internal.settings.TopologyChoice;
 import io.nonet.cli.internal.host.InputFile;
+import io.nonet.cli.internal.settings.TopologyChoice;
 import io.nonet.pipeline.internal.host.Sources;
 import java.nio.file.Files;
 import java.nio.file.Path;

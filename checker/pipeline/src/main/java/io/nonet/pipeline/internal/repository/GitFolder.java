@@ -1,8 +1,9 @@
 package io.nonet.pipeline.internal.repository;
 
-import java.util.Map;
-import java.nio.file.Path;
 import io.nonet.trial.internal.git.Git;
+import java.nio.file.Path;
+import java.util.Map;
+
 /** Finds the root of a Git repository. */
 public final class GitFolder {
     private GitFolder() {}

@@ -1,10 +1,10 @@
 package io.nonet.pipeline.internal.repository;
 
+import io.nonet.cli.internal.host.InputFile;
+import io.nonet.cli.internal.host.InputFile.WrongFileException;
 import io.nonet.cli.internal.settings.Setting;
 import io.nonet.cli.internal.settings.Setting.Given;
 import io.nonet.cli.internal.settings.Settings;
-import io.nonet.cli.internal.host.InputFile;
-import io.nonet.cli.internal.host.InputFile.WrongFileException;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.trial.internal.finding.FindingType;
 import java.nio.file.Path;

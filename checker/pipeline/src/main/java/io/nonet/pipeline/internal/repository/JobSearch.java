@@ -1,8 +1,8 @@
 package io.nonet.pipeline.internal.repository;
 
-import io.nonet.support.internal.FileErrors;
 import io.nonet.cli.internal.host.InputFile.WrongFileException;
 import io.nonet.pipeline.internal.host.Sources;
+import io.nonet.support.internal.FileErrors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,12 +2,12 @@ package io.nonet.pipeline.internal.repository;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nonet.cli.internal.settings.Key;
-import io.nonet.cli.internal.settings.Settings;
-import io.nonet.support.internal.FileErrors;
 import io.nonet.cli.internal.host.InputFile;
 import io.nonet.cli.internal.host.InputFile.WrongFileException;
+import io.nonet.cli.internal.settings.Key;
+import io.nonet.cli.internal.settings.Settings;
 import io.nonet.pipeline.internal.repository.JobsReader.Block;
+import io.nonet.support.internal.FileErrors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,15 +1,15 @@
 package io.nonet.pipeline.internal.repository;
 
+import io.nonet.cli.internal.host.InputFile.WrongFileException;
 import io.nonet.cli.internal.settings.Key;
 import io.nonet.cli.internal.settings.Key.Shape;
 import io.nonet.cli.internal.settings.Setting;
 import io.nonet.cli.internal.settings.Setting.Given;
 import io.nonet.cli.internal.settings.Setting.Source;
-import io.nonet.cli.internal.host.InputFile.WrongFileException;
+import io.nonet.support.internal.NearestWord;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.file.internal.YamlReader;
 import io.nonet.topology.file.internal.YamlReader.Value;
-import io.nonet.support.internal.NearestWord;
 import io.nonet.trial.internal.finding.FindingType;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;

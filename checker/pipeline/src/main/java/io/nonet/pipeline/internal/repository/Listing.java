@@ -1,7 +1,7 @@
 package io.nonet.pipeline.internal.repository;
 
-import io.nonet.cli.internal.settings.Key;
 import io.nonet.cli.internal.host.InputFile.WrongFileException;
+import io.nonet.cli.internal.settings.Key;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

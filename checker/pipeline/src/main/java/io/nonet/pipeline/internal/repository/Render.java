@@ -1,16 +1,16 @@
 package io.nonet.pipeline.internal.repository;
 
-import io.nonet.cluster.internal.ShutdownHook;
-import io.nonet.jobs.internal.render.Recipe;
-import io.nonet.support.internal.FileErrors;
-import io.nonet.pipeline.internal.host.Sources;
 import io.nonet.cli.internal.host.UserShell;
+import io.nonet.cluster.internal.ShutdownHook;
+import io.nonet.cluster.internal.TemporaryFolder;
+import io.nonet.jobs.internal.parse.JobSource;
+import io.nonet.jobs.internal.render.Recipe;
+import io.nonet.pipeline.internal.host.Sources;
 import io.nonet.pipeline.internal.terraform.ModuleExcerpt;
 import io.nonet.pipeline.internal.terraform.TerraformCode;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.jobs.internal.parse.JobSource;
-import io.nonet.cluster.internal.TemporaryFolder;
+import io.nonet.support.internal.FileErrors;
 import io.nonet.trial.internal.round.Phrases;
 import java.io.File;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.nonet.pipeline.internal.repository;
 
+import io.nonet.cli.internal.host.InputFile;
+import io.nonet.cli.internal.settings.Setting;
 import io.nonet.jobs.internal.outline.HclOutline;
 import io.nonet.pipeline.internal.request.InputKeys;
-import io.nonet.cli.internal.settings.Setting;
-import io.nonet.cli.internal.host.InputFile;
 import io.nonet.pipeline.internal.terraform.TerraformCode;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.nonet.pipeline.internal.repository;
 
+import io.nonet.cli.internal.host.InputFile;
+import io.nonet.cli.internal.settings.Setting;
 import io.nonet.jobs.internal.mistakes.Typos;
 import io.nonet.jobs.internal.outline.HclOutline;
 import io.nonet.jobs.internal.render.Recipe;
 import io.nonet.pipeline.internal.request.InputKeys;
-import io.nonet.cli.internal.settings.Setting;
-import io.nonet.cli.internal.host.InputFile;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,15 +1,15 @@
 package io.nonet.pipeline.internal.request;
 
-import io.nonet.cli.internal.settings.WrongSettingException;
+import io.nonet.agentfiles.internal.derive.FolderMessages;
 import io.nonet.cli.internal.settings.Key;
 import io.nonet.cli.internal.settings.Settings;
 import io.nonet.cli.internal.settings.TopologyChoice;
+import io.nonet.cli.internal.settings.WrongSettingException;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
-import io.nonet.trial.internal.rollout.AgentChange;
-import io.nonet.agentfiles.internal.derive.FolderMessages;
 import io.nonet.trial.internal.change.PlannedChange;
+import io.nonet.trial.internal.rollout.AgentChange;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -58,10 +58,12 @@ public record ChangeRequest(Path folder, Settings settings) {
                 .filter(one -> !one.matches(VERSIONS))
                 .toList();
         if (folders.size() > 1) {
-            throw WrongSettingException.wrong(TO, "expected one folder, or versions such as nomad=1.6.3, found " + String.join(", ", folders));
+            throw WrongSettingException.wrong(
+                    TO, "expected one folder, or versions such as nomad=1.6.3, found " + String.join(", ", folders));
         }
         if (!folders.isEmpty() && today.like().isEmpty()) {
-            throw WrongSettingException.wrong(TO, 
+            throw WrongSettingException.wrong(
+                    TO,
                     "expected with --like, which names the files of today. For an upgrade, write nomad=VERSION or consul=VERSION");
         }
         Topology next;
@@ -88,7 +90,8 @@ public record ChangeRequest(Path folder, Settings settings) {
             String[] parts = asked.split("=", 2);
             Agent agent = Agent.valueOf(parts[0].toUpperCase(Locale.ROOT));
             if (!today.agents().contains(agent) || parts[1].contains("=")) {
-                throw WrongSettingException.wrong(TO, "expected one version of an agent that the cluster has, found " + asked);
+                throw WrongSettingException.wrong(
+                        TO, "expected one version of an agent that the cluster has, found " + asked);
             }
             try {
                 next = next.withVersion(agent, parts[1]);

@@ -1,7 +1,7 @@
 package io.nonet.pipeline.internal.request;
 
-import io.nonet.cli.internal.settings.TopologyKeys;
 import io.nonet.cli.internal.settings.Key;
+import io.nonet.cli.internal.settings.TopologyKeys;
 import java.util.List;
 
 /**

@@ -1,17 +1,17 @@
 package io.nonet.pipeline.internal.request;
 
-import io.nonet.cli.internal.settings.TopologyKeys;
-import io.nonet.scenarios.workload.VaultNeeds;
-import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.scenarios.workload.JobNeeds;
-import io.nonet.scenarios.workload.MeshNeeds;
-import io.nonet.scenarios.workload.JobFile;
 import io.nonet.cli.internal.settings.Key;
 import io.nonet.cli.internal.settings.Settings;
+import io.nonet.cli.internal.settings.TopologyKeys;
+import io.nonet.jobs.internal.input.ValuesFile;
+import io.nonet.jobs.internal.parse.DockerLogin;
+import io.nonet.scenarios.workload.JobFile;
+import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.scenarios.workload.JobNeeds;
 import io.nonet.scenarios.workload.JobNeeds.Dispatch;
 import io.nonet.scenarios.workload.JobNeeds.Registry;
-import io.nonet.jobs.internal.parse.DockerLogin;
-import io.nonet.jobs.internal.input.ValuesFile;
+import io.nonet.scenarios.workload.MeshNeeds;
+import io.nonet.scenarios.workload.VaultNeeds;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -56,7 +56,8 @@ public final class JobSettings {
         for (Path file : paths(InputKeys.NOMAD_VARIABLE_FILE)) {
             needs = needs.withNomadVariables(file);
         }
-        needs = needs.withNomadVariables(new ValuesFile(JobFileException::new).byPath(settings.named(InputKeys.NOMAD_VARIABLE)));
+        needs = needs.withNomadVariables(
+                new ValuesFile(JobFileException::new).byPath(settings.named(InputKeys.NOMAD_VARIABLE)));
         for (Map.Entry<String, String> volume : settings.named(InputKeys.VOLUME).entrySet()) {
             Path folder = settings.path(InputKeys.VOLUME, volume.getValue());
             needs = needs.withHostVolume(
@@ -66,7 +67,9 @@ public final class JobSettings {
                 settings.named(InputKeys.VOLUME_ON).entrySet()) {
             needs = needs.withSharing(volume.getKey(), sharing(volume.getValue()));
         }
-        needs = settings.text(TopologyKeys.STAND_INS).filter(Boolean::parseBoolean).isPresent()
+        needs = settings.text(TopologyKeys.STAND_INS)
+                        .filter(Boolean::parseBoolean)
+                        .isPresent()
                 ? needs.withStandIns()
                 : needs;
         Optional<Path> login = settings.path(InputKeys.REGISTRY_LOGIN).map(Path::toAbsolutePath);
@@ -85,14 +88,19 @@ public final class JobSettings {
             needs = needs.withSecrets(file);
         }
         // What stands in place of a name may be a value whose name was forgotten.
-        needs = needs.withSecrets(new ValuesFile(JobFileException::new).byPath(
-                settings.named(InputKeys.SECRET),
-                name -> InputKeys.SECRET.option() + ": expected ENGINE/PATH/KEY=VALUE, such as kv/shop/db/password=…"));
+        needs = needs.withSecrets(new ValuesFile(JobFileException::new)
+                .byPath(
+                        settings.named(InputKeys.SECRET),
+                        name -> InputKeys.SECRET.option()
+                                + ": expected ENGINE/PATH/KEY=VALUE, such as kv/shop/db/password=…"));
         for (Map.Entry<String, String> policy :
                 settings.named(InputKeys.VAULT_POLICY).entrySet()) {
             Path file = settings.path(InputKeys.VAULT_POLICY, policy.getValue());
             needs = needs.withPolicy(
-                    policy.getKey(), new ValuesFile(JobFileException::new).requireNoMark(file.toString(), new ValuesFile(JobFileException::new).asSaved(file), "Vault"));
+                    policy.getKey(),
+                    new ValuesFile(JobFileException::new)
+                            .requireNoMark(
+                                    file.toString(), new ValuesFile(JobFileException::new).asSaved(file), "Vault"));
         }
         return settings.path(InputKeys.VAULT_SETUP)
                 .map(Path::toAbsolutePath)

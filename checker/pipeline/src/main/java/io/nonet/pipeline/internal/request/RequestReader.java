@@ -1,6 +1,6 @@
 package io.nonet.pipeline.internal.request;
 
-import io.nonet.junit.internal.FailureWords;
+import static io.nonet.cli.internal.settings.RunKeys.SEED;
 import static io.nonet.pipeline.internal.request.TrialKeys.AGAINST;
 import static io.nonet.pipeline.internal.request.TrialKeys.CACHE;
 import static io.nonet.pipeline.internal.request.TrialKeys.CHECK;
@@ -14,18 +14,18 @@ import static io.nonet.pipeline.internal.request.TrialKeys.RECOVERY;
 import static io.nonet.pipeline.internal.request.TrialKeys.REQUEST;
 import static io.nonet.pipeline.internal.request.TrialKeys.REQUEST_TIMEOUT;
 import static io.nonet.pipeline.internal.request.TrialKeys.RETRY;
-import static io.nonet.cli.internal.settings.RunKeys.SEED;
 import static io.nonet.pipeline.internal.request.TrialKeys.SERVICE;
 import static io.nonet.pipeline.internal.request.TrialKeys.THROUGH;
 
-import io.nonet.cli.internal.settings.Key;
-import io.nonet.cli.internal.settings.Settings;
-import io.nonet.cli.internal.settings.WrongSettingException;
-import io.nonet.pipeline.internal.cluster.ClusterChoice;
-import io.nonet.pipeline.internal.host.Frontend;
 import io.nonet.cli.internal.host.Host;
 import io.nonet.cli.internal.host.InputFile;
 import io.nonet.cli.internal.host.InputFile.WrongFileException;
+import io.nonet.cli.internal.settings.Key;
+import io.nonet.cli.internal.settings.Settings;
+import io.nonet.cli.internal.settings.WrongSettingException;
+import io.nonet.junit.internal.FailureWords;
+import io.nonet.pipeline.internal.cluster.ClusterChoice;
+import io.nonet.pipeline.internal.host.Frontend;
 import io.nonet.scenarios.trial.Balancer;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.JobCheck;
@@ -94,7 +94,8 @@ public record RequestReader(Host host, Frontend frontend) {
     public static Selection selection(Settings settings) {
         Selection selection = against(settings);
         if (selection.all().isEmpty() && settings.has(FROM)) {
-            throw WrongSettingException.wrong(FROM, 
+            throw WrongSettingException.wrong(
+                    FROM,
                     "expected without --against none, which deploys nothing over it. For the release alone, use --against release");
         }
         for (Disturbance one : Selection.OF_RELEASE) {
@@ -115,7 +116,8 @@ public record RequestReader(Host host, Frontend frontend) {
         }
         for (Key key : List.of(CHECK, REQUEST, RECORDS, THROUGH)) {
             if (selection.all().isEmpty() && settings.has(key)) {
-                throw WrongSettingException.wrong(key, "expected with a disturbance, since --against none only starts the jobs");
+                throw WrongSettingException.wrong(
+                        key, "expected with a disturbance, since --against none only starts the jobs");
             }
         }
         return selection;

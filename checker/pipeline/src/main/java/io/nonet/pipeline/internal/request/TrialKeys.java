@@ -1,10 +1,10 @@
 package io.nonet.pipeline.internal.request;
 
-import io.nonet.cli.internal.settings.RunKeys;
 import io.nonet.cli.internal.settings.Key;
+import io.nonet.cli.internal.settings.RunKeys;
+import io.nonet.cli.internal.settings.TopologyKeys;
 import io.nonet.pipeline.internal.cluster.ClusterChoice;
 import io.nonet.pipeline.internal.cluster.JobCluster;
-import io.nonet.cli.internal.settings.TopologyKeys;
 import io.nonet.scenarios.trial.Balancer;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.ServiceRequest;

@@ -2,12 +2,12 @@ package io.nonet.pipeline.internal.terraform;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.nonet.jobs.internal.render.MissingVariables;
-import io.nonet.jobs.internal.model.TemplateLanguage;
-import io.nonet.pipeline.internal.host.Sources;
-import io.nonet.topology.settings.internal.HclText;
 import io.nonet.agentfiles.internal.template.TemplateUse;
 import io.nonet.agentfiles.internal.template.TerraformModule;
+import io.nonet.jobs.internal.model.TemplateLanguage;
+import io.nonet.jobs.internal.render.MissingVariables;
+import io.nonet.pipeline.internal.host.Sources;
+import io.nonet.topology.settings.internal.HclText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package io.nonet.pipeline.internal.terraform;
 
-import io.nonet.pipeline.internal.host.Sources;
-import io.nonet.topology.settings.internal.HclText;
 import io.nonet.agentfiles.internal.template.TemplateUse;
 import io.nonet.agentfiles.internal.template.TerraformModule;
 import io.nonet.agentfiles.internal.template.TerraformModules;
 import io.nonet.agentfiles.internal.template.TerraformModules.Caller;
+import io.nonet.pipeline.internal.host.Sources;
+import io.nonet.topology.settings.internal.HclText;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,7 +67,10 @@ public final class TerraformCode {
                                 joined(name, nameOf(caller.module(), caller.block())),
                                 own.calledBy(caller.module(), caller.block()).wrongArgument(),
                                 outer -> new ModuleExcerpt(
-                                        own.calledBy(outer, caller.block()), ModuleExcerpt.pathOf(root), use, template))));
+                                        own.calledBy(outer, caller.block()),
+                                        ModuleExcerpt.pathOf(root),
+                                        use,
+                                        template))));
             }
             if (calls.isEmpty() || ofCallers.isEmpty()) {
                 Path root = ModuleExcerpt.pathOf(use.rootFor(key, use.roots()).orElseThrow());

@@ -3,11 +3,11 @@ package io.nonet.jobs.internal.parse;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.nonet.pipeline.internal.request.InputKeys;
 import io.nonet.cli.internal.settings.Settings;
+import io.nonet.pipeline.internal.request.InputKeys;
+import io.nonet.pipeline.internal.request.JobSettings;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.pipeline.internal.request.JobSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,16 +1,17 @@
 package io.nonet.pipeline.internal.findings;
 
-import io.nonet.cli.internal.settings.TopologyKeys;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.nonet.cli.internal.settings.Settings;
+import io.nonet.cli.internal.settings.TopologyKeys;
 import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.model.Origin;
-import io.nonet.cli.internal.settings.Settings;
-import io.nonet.observe.Observation.JobTried;
+import io.nonet.jobs.internal.prepare.Substitutes;
 import io.nonet.observe.Advice;
-import io.nonet.observe.Observation.JobTried.Details;
 import io.nonet.observe.Finding;
+import io.nonet.observe.Observation.JobTried;
+import io.nonet.observe.Observation.JobTried.Details;
 import io.nonet.observe.Verdict;
 import io.nonet.pipeline.internal.read.Repository;
 import io.nonet.pipeline.internal.report.JobFinding;
@@ -23,7 +24,6 @@ import io.nonet.pipeline.testing.TestingRepository;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.scenarios.trial.internal.DryRun;
-import io.nonet.jobs.internal.prepare.Substitutes;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.run.Ending;

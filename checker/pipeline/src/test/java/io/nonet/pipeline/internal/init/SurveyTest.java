@@ -1,13 +1,14 @@
 package io.nonet.pipeline.internal.init;
 
-import io.nonet.cli.internal.settings.TopologyKeys;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nonet.cli.internal.host.Host;
+import io.nonet.cli.internal.settings.TopologyKeys;
 import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.model.ObstacleList;
+import io.nonet.jobs.internal.prepare.Substitutes;
 import io.nonet.jobs.internal.render.Program;
-import io.nonet.cli.internal.host.Host;
 import io.nonet.pipeline.internal.repository.Accepted;
 import io.nonet.pipeline.internal.repository.JobEntry;
 import io.nonet.pipeline.internal.repository.JobsFile;
@@ -15,7 +16,6 @@ import io.nonet.pipeline.internal.repository.Render;
 import io.nonet.pipeline.internal.request.TrialKeys;
 import io.nonet.scenarios.trial.internal.DryRun;
 import io.nonet.scenarios.workload.JobFile;
-import io.nonet.jobs.internal.prepare.Substitutes;
 import io.nonet.trial.internal.git.Git;
 import java.io.IOException;
 import java.nio.file.Files;

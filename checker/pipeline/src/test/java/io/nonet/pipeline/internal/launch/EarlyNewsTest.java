@@ -2,9 +2,9 @@ package io.nonet.pipeline.internal.launch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.observe.Finding;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Details;
-import io.nonet.observe.Finding;
 import io.nonet.observe.Verdict;
 import io.nonet.pipeline.internal.repository.Accepted;
 import io.nonet.trial.internal.finding.FindingType;

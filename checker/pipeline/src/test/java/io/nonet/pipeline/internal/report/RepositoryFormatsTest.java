@@ -1,11 +1,11 @@
 package io.nonet.pipeline.internal.report;
 
-import io.nonet.observe.Finding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.nonet.observe.Diagnosis;
+import io.nonet.observe.Finding;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
 import io.nonet.pipeline.internal.report.JobFinding.Kind;

@@ -1,13 +1,13 @@
 package io.nonet.pipeline.internal.repository;
 
-import io.nonet.cli.internal.settings.TopologyKeys;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.nonet.pipeline.internal.request.InputKeys;
+import io.nonet.cli.internal.host.InputFile.WrongFileException;
 import io.nonet.cli.internal.settings.Key;
 import io.nonet.cli.internal.settings.Settings;
-import io.nonet.cli.internal.host.InputFile.WrongFileException;
+import io.nonet.cli.internal.settings.TopologyKeys;
+import io.nonet.pipeline.internal.request.InputKeys;
 import io.nonet.pipeline.internal.request.TrialKeys;
 import io.nonet.pipeline.testing.TestingRepository;
 import io.nonet.scenarios.trial.Disturbance;

@@ -1,14 +1,14 @@
 package io.nonet.pipeline.internal.request;
 
-import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.scenarios.workload.JobNeeds;
-import io.nonet.scenarios.workload.JobFile;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.cli.internal.settings.Key;
 import io.nonet.cli.internal.settings.Setting;
 import io.nonet.cli.internal.settings.Settings;
+import io.nonet.scenarios.workload.JobFile;
+import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.scenarios.workload.JobNeeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

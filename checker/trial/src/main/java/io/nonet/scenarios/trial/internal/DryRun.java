@@ -1,27 +1,27 @@
 package io.nonet.scenarios.trial.internal;
 
-import io.nonet.jobs.internal.prepare.JobObstacles;
-import io.nonet.jobs.internal.parse.JobRefusal;
-import io.nonet.jobs.internal.prepare.JobAdapter;
 import io.nonet.cluster.internal.Machine;
-import io.nonet.trial.internal.fit.FittedCluster;
 import io.nonet.jobs.internal.mistakes.FileMistakes;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.model.ObstacleList;
+import io.nonet.jobs.internal.parse.GivenValues;
+import io.nonet.jobs.internal.parse.JobParser;
+import io.nonet.jobs.internal.parse.JobRefusal;
 import io.nonet.jobs.internal.placement.Placement;
+import io.nonet.jobs.internal.prepare.AdaptedJob;
+import io.nonet.jobs.internal.prepare.JobAdapter;
+import io.nonet.jobs.internal.prepare.JobObstacles;
+import io.nonet.jobs.internal.prepare.Substitutes;
 import io.nonet.observe.Advice;
 import io.nonet.observe.Finding;
 import io.nonet.observe.internal.NoteType;
-import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.jobs.internal.parse.JobParser;
-import io.nonet.jobs.internal.prepare.Substitutes;
-import io.nonet.jobs.internal.parse.GivenValues;
 import io.nonet.topology.Topology;
 import io.nonet.topology.internal.LeftOutSettings;
 import io.nonet.trial.internal.advice.DryRunNotes;
+import io.nonet.trial.internal.fit.FittedCluster;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.rules.WithoutRound;
 import io.nonet.trial.internal.run.FileChoice;
@@ -83,7 +83,8 @@ public record DryRun(
         List<Obstacle> missing = new ArrayList<>(cluster.obstacles().all());
         job.missingData().forEach(lack -> missing.add(Obstacle.of(lack)));
         missing.addAll(FileMistakes.of(job.spec(), model, cluster.topology()));
-        JobObstacles.invalidity(job, machine, cluster.topology()).ifPresent(errors -> missing.add(Obstacle.ofInvalidJob(errors)));
+        JobObstacles.invalidity(job, machine, cluster.topology())
+                .ifPresent(errors -> missing.add(Obstacle.ofInvalidJob(errors)));
         if (model.groups().stream().allMatch(group -> group.count() == 0)) {
             missing.add(Obstacle.of("Nomad would start no allocation; set a count above 0"));
         }
@@ -100,8 +101,8 @@ public record DryRun(
         List<Finding> ofAgents = LeftOutSettings.gaps(cluster.topology()).stream()
                 .map(NoteType.SETTING_LEFT_OUT::note)
                 .toList();
-        Substitutes substitutes =
-                JobObstacles.substitutesOn(job, cluster.topology()).and(new Substitutes(false, List.of(), List.of(), ofAgents));
+        Substitutes substitutes = JobObstacles.substitutesOn(job, cluster.topology())
+                .and(new Substitutes(false, List.of(), List.of(), ofAgents));
         return new DryRun(
                 file.name(),
                 Optional.of(GivenValues.hide(file, job.spec().id())),

@@ -1,11 +1,11 @@
 package io.nonet.trial.internal.change;
 
-import io.nonet.cluster.internal.running.AgentSystems;
-import io.nonet.cluster.internal.Machines;
-import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.MachineException;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.running.AgentSystem;
+import io.nonet.cluster.internal.running.AgentSystems;
 import io.nonet.topology.NodeSpec;
 import io.nonet.trial.internal.rollout.AgentDifference;
 import io.nonet.trial.internal.rollout.ApiProxy;
@@ -36,8 +36,8 @@ public final class AgentErrors {
     private static final int LONGEST = 300;
 
     private final Cluster cluster;
-private final Machines machines;
-private final AgentSystems systems;
+    private final Machines machines;
+    private final AgentSystems systems;
     private Set<String> usual = Set.of();
 
     private record Logged(String agent, String words) {
@@ -48,7 +48,9 @@ private final AgentSystems systems;
     }
 
     public AgentErrors(Cluster cluster, Machines machines, AgentSystems systems) {
-        this.cluster = cluster; this.machines = machines; this.systems = systems;
+        this.cluster = cluster;
+        this.machines = machines;
+        this.systems = systems;
     }
 
     /** What the agents have logged since then is not the change's. */

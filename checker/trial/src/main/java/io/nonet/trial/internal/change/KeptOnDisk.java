@@ -1,10 +1,10 @@
 package io.nonet.trial.internal.change;
 
 import io.nonet.cluster.internal.Machines;
-import io.nonet.trial.internal.rollout.AgentRollout;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.trial.internal.rollout.AgentDifference;
+import io.nonet.trial.internal.rollout.AgentRollout;
 import io.nonet.trial.internal.rollout.VerbatimFiles;
 import java.time.Duration;
 import java.util.List;

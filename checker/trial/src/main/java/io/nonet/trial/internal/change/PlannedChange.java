@@ -1,16 +1,16 @@
 package io.nonet.trial.internal.change;
 
-import io.nonet.cluster.internal.snapshot.ClusterSnapshots;
-import io.nonet.trial.internal.rollout.ChangeValidation;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.VersionCheck;
+import io.nonet.cluster.internal.snapshot.ClusterSnapshots;
 import io.nonet.jobs.internal.model.GroupBlock;
-import io.nonet.jobs.internal.refusals.Refusals;
 import io.nonet.jobs.internal.prepare.AdaptedJob;
+import io.nonet.jobs.internal.refusals.Refusals;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.topology.NodeSpec;
 import io.nonet.trial.internal.rollout.AgentChange;
 import io.nonet.trial.internal.rollout.AgentDifference;
+import io.nonet.trial.internal.rollout.ChangeValidation;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.nonet.trial.internal.change;
 
-import io.nonet.cluster.internal.Parallel;
 import static io.nonet.trial.internal.change.PolicyProbes.ANY_ANSWER;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.ApiAnswer;
 import io.nonet.client.HttpApi;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.Parallel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,9 +24,7 @@ import java.util.stream.Stream;
 final class PolicyProbes {
     static final int AT_ONCE = 8;
 
-
     static final Integer[] ANY_ANSWER = {400, 403, 404, 500};
-
 
     private static final List<String> OF_CLUSTER = List.of(
             "/v1/nodes",

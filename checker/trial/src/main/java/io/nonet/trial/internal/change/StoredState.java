@@ -1,6 +1,5 @@
 package io.nonet.trial.internal.change;
 
-import io.nonet.cluster.internal.Machines;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -9,6 +8,7 @@ import io.nonet.client.ClientException;
 import io.nonet.client.HttpApi;
 import io.nonet.client.internal.Json;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
@@ -72,7 +72,7 @@ public final class StoredState {
             """;
 
     private final Cluster cluster;
-private final Machines machines;
+    private final Machines machines;
     private final Set<String> ownJobs;
     private final PolicyProbes policies;
     private final WriteProbes writes;
@@ -84,7 +84,8 @@ private final Machines machines;
 
     /** @param ownJobs the ids of those that the trial runs, and so changes */
     public StoredState(Cluster cluster, Machines machines, Set<String> ownJobs) {
-        this.cluster = cluster; this.machines = machines;
+        this.cluster = cluster;
+        this.machines = machines;
         this.ownJobs = ownJobs;
         this.policies = new PolicyProbes(cluster);
         this.writes = new WriteProbes(cluster);
@@ -177,21 +178,25 @@ private final Machines machines;
             readConsul(state);
         }
         HttpApi nomad = cluster.nomad().api();
-        PolicyProbes.each(nomad.get("/v1/vars").query("namespace", "*").accepting(404).send(), variable -> {
-            String namespace = variable.path("Namespace").asText();
-            ApiAnswer answer = nomad.withQuery("namespace", namespace)
-                    .get("/v1/var/{+path}", variable.path("Path").asText())
-                    .accepting(PolicyProbes.ANY_ANSWER)
-                    .send();
-            state.put(
-                    "Nomad's variable " + variable.path("Path").asText() + in(namespace),
-                    answer.status() == 200 ? "#" + answer.json().path("Items").hashCode() : "cannot be read");
-            if (answer.status() == 200) {
-                state.put(
-                        "Nomad's variable " + variable.path("Path").asText() + in(namespace) + WriteProbes.AGAIN + ",",
-                        writes.askNomad(answer.json()));
-            }
-        });
+        PolicyProbes.each(
+                nomad.get("/v1/vars").query("namespace", "*").accepting(404).send(), variable -> {
+                    String namespace = variable.path("Namespace").asText();
+                    ApiAnswer answer = nomad.withQuery("namespace", namespace)
+                            .get("/v1/var/{+path}", variable.path("Path").asText())
+                            .accepting(PolicyProbes.ANY_ANSWER)
+                            .send();
+                    state.put(
+                            "Nomad's variable " + variable.path("Path").asText() + in(namespace),
+                            answer.status() == 200
+                                    ? "#" + answer.json().path("Items").hashCode()
+                                    : "cannot be read");
+                    if (answer.status() == 200) {
+                        state.put(
+                                "Nomad's variable " + variable.path("Path").asText() + in(namespace) + WriteProbes.AGAIN
+                                        + ",",
+                                writes.askNomad(answer.json()));
+                    }
+                });
         PolicyProbes.each(nomad.get("/v1/jobs").query("namespace", "*").send(), job -> {
             String id = job.path("ID").asText();
             if (!ownJobs.contains(id) && job.path("ParentID").asText().isEmpty()) {
@@ -239,7 +244,9 @@ private final Machines machines;
                 .forEach(service -> state.put("Consul's service " + service.getKey(), "exists"));
         for (String kind : KINDS_OF_ENTRY) {
             PolicyProbes.each(
-                    consul.get("/v1/config/" + kind).accepting(PolicyProbes.ANY_ANSWER).send(),
+                    consul.get("/v1/config/" + kind)
+                            .accepting(PolicyProbes.ANY_ANSWER)
+                            .send(),
                     entry -> state.put(
                             "Consul's configuration entry " + kind + " "
                                     + entry.path("Name").asText(),
@@ -249,7 +256,8 @@ private final Machines machines;
 
     /** What would become of a stopped job. Nomad's words stay out, since they may repeat a secret of the job. */
     private static String plan(HttpApi nomad, String id) {
-        ApiAnswer read = nomad.get("/v1/job/{id}", id).accepting(PolicyProbes.ANY_ANSWER).send();
+        ApiAnswer read =
+                nomad.get("/v1/job/{id}", id).accepting(PolicyProbes.ANY_ANSWER).send();
         if (read.status() != 200 || !(read.json() instanceof ObjectNode job)) {
             return "cannot be read";
         }

@@ -1,9 +1,9 @@
 package io.nonet.trial.internal.diagnosis;
 
-import io.nonet.observe.Diagnosis.Severity;
-import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Advice;
 import io.nonet.observe.Advice.Edit;
+import io.nonet.observe.Diagnosis.Severity;
+import io.nonet.observe.Observation.JobTried;
 import io.nonet.trial.internal.finding.AdviceKind;
 import io.nonet.trial.internal.finding.FindingType;
 import java.util.ArrayList;

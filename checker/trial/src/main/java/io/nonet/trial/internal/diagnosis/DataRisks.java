@@ -1,8 +1,8 @@
 package io.nonet.trial.internal.diagnosis;
 
 import io.nonet.observe.Diagnosis.Severity;
-import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Finding;
+import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Subject;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.finding.FindingType.Gravity;

@@ -1,12 +1,12 @@
 package io.nonet.trial.internal.diagnosis;
 
+import io.nonet.observe.Advice;
 import io.nonet.observe.Diagnosis;
 import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Diagnosis.Severity;
-import io.nonet.observe.Observation.JobTried;
-import io.nonet.observe.Advice;
-import io.nonet.observe.Observation.JobTried.Details;
 import io.nonet.observe.Finding;
+import io.nonet.observe.Observation.JobTried;
+import io.nonet.observe.Observation.JobTried.Details;
 import io.nonet.observe.Subject;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.trial.internal.finding.AdviceKind;

@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.diagnosis;
 
-import io.nonet.observe.Diagnosis.Severity;
 import io.nonet.observe.Advice;
+import io.nonet.observe.Diagnosis.Severity;
 import io.nonet.observe.Finding;
 import io.nonet.trial.internal.finding.AdviceKind;
 import io.nonet.trial.internal.finding.FindingType;

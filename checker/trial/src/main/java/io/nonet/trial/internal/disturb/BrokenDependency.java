@@ -1,12 +1,12 @@
 package io.nonet.trial.internal.disturb;
 
-import io.nonet.junit.internal.FailureWords;
 import io.nonet.chaos.FaultException;
 import io.nonet.chaos.Injection;
 import io.nonet.chaos.ServiceFault;
 import io.nonet.chaos.VacuousFaultException;
 import io.nonet.chaos.link.Effect;
 import io.nonet.chaos.link.internal.TaskOrder;
+import io.nonet.junit.internal.FailureWords;
 import io.nonet.trial.internal.observe.Dependency;
 import io.nonet.trial.internal.round.JobObservation.BrokenCalls;
 import io.nonet.trial.internal.round.JobObservation.MissedCalls;

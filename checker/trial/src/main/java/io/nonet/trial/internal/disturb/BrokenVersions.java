@@ -1,13 +1,13 @@
 package io.nonet.trial.internal.disturb;
 
-import io.nonet.jobs.internal.standin.StandIns;
-import io.nonet.cluster.internal.Machines;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobEditor;
 import io.nonet.jobs.internal.model.TaskBlock;
+import io.nonet.jobs.internal.standin.StandIns;
 
 /**
  * Makes versions of a job in which one task group is broken on purpose, to test how a bad deployment is handled. Each keeps all that

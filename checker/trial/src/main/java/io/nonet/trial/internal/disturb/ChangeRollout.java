@@ -1,19 +1,19 @@
 package io.nonet.trial.internal.disturb;
 
-import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.Machines;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.operator.Operator;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
-import io.nonet.trial.internal.rollout.AgentDifference;
 import io.nonet.topology.versions.internal.UpgradeRules;
 import io.nonet.trial.internal.change.KeptOnDisk;
 import io.nonet.trial.internal.change.StoredSetting;
 import io.nonet.trial.internal.change.Suspects;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.jobs.Waits;
+import io.nonet.trial.internal.rollout.AgentDifference;
 import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.JobObservation;
@@ -75,7 +75,8 @@ record ChangeRollout(Rehearsal rehearsal) implements DisturbanceAction {
         rehearsal.madeOn(rehearsal.changed).stream()
                 .flatMap(one -> KeptOnDisk.of(rehearsal.today, rehearsal.next, one).stream())
                 .forEach(setting -> steps.take(
-                        "check that the agents use " + setting.change().key(), () -> setting.whyIdle(cluster.machines())));
+                        "check that the agents use " + setting.change().key(),
+                        () -> setting.whyIdle(cluster.machines())));
         if (steps.failure().filter(failure -> !isOutage(failure)).isPresent()) {
             // Whichever step has failed, the result must tell whether the requests recover.
             steps.failingRequests().forEach(context.notes::stillFails);
@@ -135,9 +136,7 @@ record ChangeRollout(Rehearsal rehearsal) implements DisturbanceAction {
                 .ifPresent(words -> steps.take("compare the folders of the host volumes", () -> Optional.of(words)));
         noteFurtherSteps(steps);
         if (rehearsal.isUpgrade()) {
-            cluster
-                    .provisioner()
-                    .prepare(rehearsal.next.topology(), line -> context.story.step(line, () -> {}));
+            cluster.provisioner().prepare(rehearsal.next.topology(), line -> context.story.step(line, () -> {}));
             steps.run("save a snapshot", () -> Operator.on(cluster).saveSnapshot(rehearsal.backup()));
         }
         if (rehearsal.next.topology().like().isPresent()) {

@@ -1,17 +1,17 @@
 package io.nonet.trial.internal.disturb;
 
 import io.nonet.client.nomad.NodeStub;
-import io.nonet.trial.internal.rollout.AgentRollout;
-import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.NotReadyException;
-import io.nonet.cluster.internal.running.ReadinessCheck;
 import io.nonet.cluster.internal.AgentTimers;
+import io.nonet.cluster.internal.running.AgentSystem;
+import io.nonet.cluster.internal.running.ReadinessCheck;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.trial.internal.change.KeptOnDisk;
 import io.nonet.trial.internal.change.Suspects;
 import io.nonet.trial.internal.jobs.InconclusiveException;
+import io.nonet.trial.internal.rollout.AgentRollout;
 import io.nonet.trial.internal.round.JobObservation;
 import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.round.ServiceProbe;
@@ -142,7 +142,8 @@ final class ChangeSteps {
     private Optional<String> restartOnce(NodeSpec node, Agent agent, boolean areServersMixed) {
         AgentSystem system = LeaderFaults.system(context, agent);
         Optional<String> id = clientId(node, agent);
-        Optional<String> notBack = comesBack(agent, () -> context.cluster.restarts().restart(system, node));
+        Optional<String> notBack =
+                comesBack(agent, () -> context.cluster.restarts().restart(system, node));
         if (notBack.isPresent()) {
             return notBack;
         }
@@ -170,7 +171,9 @@ final class ChangeSteps {
     /** Gossip calls a lost member again, there may be an election, and a server waits for its vote. */
     private Duration toComeBack(AgentSystem system) {
         AgentTimers timers = system.timers();
-        return context.cluster.machines().of(system.servers().get(0))
+        return context.cluster
+                .machines()
+                .of(system.servers().get(0))
                 .hostSpeed()
                 .stretch(AgentTimers.RECONNECT_INTERVAL.plus(timers.election()).plus(timers.stabilization()));
     }
@@ -216,7 +219,12 @@ final class ChangeSteps {
     /** It is a step of the runbook, and not a hidden repair. An agent that does not come back may leave nobody to ask. */
     void makeEligible() {
         if (failure.isPresent()
-                || !context.cluster.readiness().check().despiteDrains().problems().isEmpty()) {
+                || !context.cluster
+                        .readiness()
+                        .check()
+                        .despiteDrains()
+                        .problems()
+                        .isEmpty()) {
             return;
         }
         for (NodeStub client : ineligible()) {

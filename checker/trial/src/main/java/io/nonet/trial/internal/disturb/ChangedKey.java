@@ -1,6 +1,5 @@
 package io.nonet.trial.internal.disturb;
 
-import io.nonet.jobs.internal.template.TemplateValues;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.client.consul.KeyValue;
@@ -13,6 +12,7 @@ import io.nonet.jobs.internal.model.TemplateBlock;
 import io.nonet.jobs.internal.template.TemplateCall;
 import io.nonet.jobs.internal.template.TemplateCall.Source;
 import io.nonet.jobs.internal.template.TemplateData;
+import io.nonet.jobs.internal.template.TemplateValues;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Group;

@@ -1,10 +1,10 @@
 package io.nonet.trial.internal.disturb;
 
-import io.nonet.jobs.internal.template.TemplateValues;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.internal.Json;
 import io.nonet.client.vault.VaultClient;
 import io.nonet.jobs.internal.model.TemplateBlock;
+import io.nonet.jobs.internal.template.TemplateValues;
 import io.nonet.jobs.internal.vault.Engines;
 import io.nonet.jobs.internal.vault.Engines.Secret;
 import io.nonet.topology.Topology;
@@ -61,8 +61,8 @@ final class ChangedSecret implements DisturbanceAction {
                     .filter(one -> one.secrets(engines).stream()
                             .filter(read -> read.getKey().equals(secret))
                             .map(read -> read.getValue().placeholders(secret.version()))
-                            .anyMatch(
-                                    named -> named.has(key) || named.isEmpty() || named.has(TemplateValues.PLACEHOLDER)))
+                            .anyMatch(named ->
+                                    named.has(key) || named.isEmpty() || named.has(TemplateValues.PLACEHOLDER)))
                     .toList();
             content.properties().stream()
                     .map(Map.Entry::getKey)

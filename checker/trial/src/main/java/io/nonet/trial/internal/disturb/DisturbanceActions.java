@@ -1,10 +1,11 @@
 package io.nonet.trial.internal.disturb;
 
-import java.util.List;
-import io.nonet.trial.internal.round.Kind;
-import io.nonet.trial.internal.round.BadRelease.Defect;
-import io.nonet.topology.Agent;
 import io.nonet.scenarios.trial.Disturbance;
+import io.nonet.topology.Agent;
+import io.nonet.trial.internal.round.BadRelease.Defect;
+import io.nonet.trial.internal.round.Kind;
+import java.util.List;
+
 /** Says which action carries out each disturbance. */
 public final class DisturbanceActions {
     private DisturbanceActions() {}

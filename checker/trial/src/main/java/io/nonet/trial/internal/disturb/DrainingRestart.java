@@ -1,15 +1,15 @@
 package io.nonet.trial.internal.disturb;
 
-import java.util.List;
-import java.util.Comparator;
-import java.util.Collections;
-import java.time.Duration;
-import io.nonet.jobs.internal.model.TemplateBlock;
-import io.nonet.cluster.Service;
 import io.nonet.chaos.ProcessFault;
+import io.nonet.cluster.Service;
 import io.nonet.jobs.internal.ClientAgent;
+import io.nonet.jobs.internal.model.TemplateBlock;
 import io.nonet.topology.NodeSpec;
 import io.nonet.trial.internal.round.Impact;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
 
 /** A disturbance that restarts the Nomad agent of a client with {@code drain_on_shutdown}, which turns the restart into a drain. */
 final class DrainingRestart implements DisturbanceAction {
@@ -17,7 +17,6 @@ final class DrainingRestart implements DisturbanceAction {
 
     /** Nomad's usual splay, and more. */
     private static final Duration LONGEST_SPLAY = Duration.ofSeconds(15);
-
 
     @Override
     public Impact impact() {

@@ -1,12 +1,12 @@
 package io.nonet.trial.internal.disturb;
 
-import io.nonet.cluster.internal.running.Readiness;
 import io.nonet.chaos.Fault;
 import io.nonet.chaos.Injection;
 import io.nonet.chaos.MachineFault;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.Workarounds;
+import io.nonet.cluster.internal.running.Readiness;
 import io.nonet.junit.Story;
 import io.nonet.observe.internal.Notes;
 import io.nonet.operator.Operator;
@@ -32,7 +32,7 @@ public final class FaultSteps {
 
     private final Setup setup;
     private final Cluster cluster;
-private final Readiness readiness;
+    private final Readiness readiness;
     private final Story story;
     private final Waits waits;
     private final CheckRuns check;
@@ -47,7 +47,8 @@ private final Readiness readiness;
     FaultSteps(Setup setup, CheckRuns check, RoundNotes notes, Queue<Runnable> repairs) {
         this.repairs = repairs;
         this.setup = setup;
-        this.cluster = setup.cluster(); this.readiness = setup.cluster().readiness();
+        this.cluster = setup.cluster();
+        this.readiness = setup.cluster().readiness();
         this.story = new Story(cluster.timeline());
         this.waits = new Waits(cluster.timeline());
         this.check = check;

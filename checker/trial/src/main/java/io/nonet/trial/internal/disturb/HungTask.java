@@ -102,7 +102,8 @@ final class HungTask implements DisturbanceAction {
                 .findFirst();
         try {
             long frozen = context.story.step(
-                    "freeze " + tasks.get(0).description(), () -> Processes.freeze(context.cluster.machines(), instance, names));
+                    "freeze " + tasks.get(0).description(),
+                    () -> Processes.freeze(context.cluster.machines(), instance, names));
             if (frozen == 0) {
                 context.notes.notShown(
                         job, "Nonet found no process of " + tasks.get(0).description());
@@ -147,7 +148,8 @@ final class HungTask implements DisturbanceAction {
                             computed.filter(any -> wasNoticed && !wasRestarted)));
         } finally {
             context.story.step(
-                    "let what is still frozen go on", () -> Processes.thaw(context.cluster.machines(), instance, names));
+                    "let what is still frozen go on",
+                    () -> Processes.thaw(context.cluster.machines(), instance, names));
         }
     }
 

@@ -1,9 +1,9 @@
 package io.nonet.trial.internal.disturb;
 
 import io.nonet.client.nomad.TaskState;
+import io.nonet.jobs.internal.steps.Task;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.jobs.internal.steps.Task;
 import io.nonet.trial.internal.jobs.Waits;
 import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Group;

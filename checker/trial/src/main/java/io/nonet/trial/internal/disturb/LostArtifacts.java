@@ -70,7 +70,9 @@ final class LostArtifacts implements DisturbanceAction {
 
     @Override
     public void run(RoundContext context) {
-        context.victims.next(this::selectionReason, LostArtifacts::downloads).ifPresent(group -> replaceWithout(context, group));
+        context.victims
+                .next(this::selectionReason, LostArtifacts::downloads)
+                .ifPresent(group -> replaceWithout(context, group));
     }
 
     private static boolean downloads(Group group) {

@@ -89,7 +89,8 @@ final class LostNomad implements DisturbanceAction {
                 () -> context.waits.until(
                         "the tasks have given Nomad up",
                         limit,
-                        Waits.that(() -> running.stream().noneMatch(one -> Processes.run(context.cluster.machines(), one)))));
+                        Waits.that(() ->
+                                running.stream().noneMatch(one -> Processes.run(context.cluster.machines(), one)))));
 
         List<Allocation> ended = running.stream()
                 .filter(one -> !Processes.run(context.cluster.machines(), one))

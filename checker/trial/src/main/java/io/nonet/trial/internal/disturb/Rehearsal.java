@@ -1,23 +1,23 @@
 package io.nonet.trial.internal.disturb;
 
-import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.trial.internal.rollout.AgentRollout;
 import io.nonet.cluster.NotReadyException;
 import io.nonet.cluster.Snapshots;
+import io.nonet.cluster.internal.TemporaryFolder;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.junit.Story;
 import io.nonet.operator.Operator;
-import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
-import io.nonet.trial.internal.rollout.AgentDifference;
-import io.nonet.trial.internal.rollout.VerbatimFiles;
 import io.nonet.trial.internal.change.AgentErrors;
 import io.nonet.trial.internal.change.FailingTime;
 import io.nonet.trial.internal.change.Lookups;
 import io.nonet.trial.internal.change.PlannedChange;
 import io.nonet.trial.internal.change.StoredState;
-import io.nonet.cluster.internal.TemporaryFolder;
 import io.nonet.trial.internal.jobs.InconclusiveException;
+import io.nonet.trial.internal.rollout.AgentDifference;
+import io.nonet.trial.internal.rollout.AgentRollout;
+import io.nonet.trial.internal.rollout.VerbatimFiles;
 import io.nonet.trial.internal.round.JobObservation;
 import io.nonet.trial.internal.round.ServiceProbe;
 import java.io.IOException;
@@ -86,7 +86,9 @@ public final class Rehearsal implements AutoCloseable {
         this.story = new Story(cluster.timeline());
         this.work = new SchedulingProbe(cluster, next.topology(), jobs);
         this.state = new StoredState(
-                cluster, cluster.machines(), jobs.stream().map(job -> job.spec().id()).collect(Collectors.toSet()));
+                cluster,
+                cluster.machines(),
+                jobs.stream().map(job -> job.spec().id()).collect(Collectors.toSet()));
         try {
             agents.begin(today);
         } catch (NotReadyException e) {

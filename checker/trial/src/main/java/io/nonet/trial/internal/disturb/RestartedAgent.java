@@ -17,7 +17,8 @@ final class RestartedAgent implements DisturbanceAction {
                         .flatMap(group ->
                                 ClientProperties.allowing(setup.cluster().topology(), group.block()).stream())
                         .distinct()
-                        .anyMatch(client -> new ClientAgent(setup.cluster(), setup.cluster().machines(), client).drainsAtStop())
+                        .anyMatch(client ->
+                                new ClientAgent(setup.cluster(), setup.cluster().machines(), client).drainsAtStop())
                 ? new DrainingRestart()
                 : this;
     }

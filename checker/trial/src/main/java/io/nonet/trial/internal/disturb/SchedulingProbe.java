@@ -1,12 +1,12 @@
 package io.nonet.trial.internal.disturb;
 
-import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.junit.internal.FailureWords;
-import io.nonet.jobs.internal.parse.JobParser;
-import io.nonet.jobs.internal.prepare.JobAdapter;
 import io.nonet.client.ApiException;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.jobs.internal.model.Origin;
+import io.nonet.jobs.internal.parse.JobParser;
 import io.nonet.jobs.internal.prepare.AdaptedJob;
+import io.nonet.jobs.internal.prepare.JobAdapter;
+import io.nonet.junit.internal.FailureWords;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.topology.Driver;
@@ -106,7 +106,10 @@ record SchedulingProbe(RunningCluster cluster, Topology next, List<AdaptedJob> a
                         pool,
                         client.name(),
                         driver.label()));
-        return run(List.of(JobAdapter.of(file, one -> JobParser.of(one).parse(cluster, cluster.directory(), cluster.machines(), cluster.systems()))))
+        return run(List.of(JobAdapter.of(
+                        file,
+                        one -> JobParser.of(one)
+                                .parse(cluster, cluster.directory(), cluster.machines(), cluster.systems()))))
                 .map(words -> "A new task does not run on " + client.name() + ". " + words);
     }
 

@@ -1,8 +1,8 @@
 package io.nonet.trial.internal.disturb;
 
 import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.scenarios.trial.JobCheck;
 import io.nonet.jobs.internal.steps.Heartbeats;
+import io.nonet.scenarios.trial.JobCheck;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.jobs.Waits;
 import io.nonet.trial.internal.observe.Dependency;

@@ -1,11 +1,11 @@
 package io.nonet.trial.internal.disturb;
 
-import io.nonet.cluster.internal.running.Readiness;
-import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.Waiting;
+import io.nonet.cluster.internal.running.Readiness;
 import io.nonet.jobs.internal.ClientAgent;
 import io.nonet.junit.Story;
 import io.nonet.scenarios.workload.Polling;
@@ -13,9 +13,9 @@ import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Port;
 import io.nonet.topology.Topology;
-import io.nonet.topology.versions.internal.VersionFacts;
 import io.nonet.topology.config.internal.MachineFile;
 import io.nonet.topology.internal.EffectiveSettings;
+import io.nonet.topology.versions.internal.VersionFacts;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.jobs.Waits;
 import java.time.Duration;
@@ -46,12 +46,14 @@ public final class ShortTimers implements AutoCloseable {
     private static final int PORT = 8299;
 
     private final Cluster cluster;
-private final Machines machines;
-private final Readiness readiness;
+    private final Machines machines;
+    private final Readiness readiness;
     private boolean isApplied;
 
     public ShortTimers(Cluster cluster, Machines machines, Readiness readiness) {
-        this.cluster = cluster; this.machines = machines; this.readiness = readiness;
+        this.cluster = cluster;
+        this.machines = machines;
+        this.readiness = readiness;
     }
 
     /** Restarts the clients' agents with them, unless they have them. Returns whether the jobs are healthy then. */
@@ -82,8 +84,7 @@ private final Readiness readiness;
     }
 
     private List<MachineFile> proxy() {
-        String proxy =
-                """
+        String proxy = """
                 daemon off; master_process off; pid nginx.pid; events {}
                 http {
                   log_format calls '$status $request_method $uri';

@@ -1,11 +1,11 @@
 package io.nonet.trial.internal.disturb;
 
-import io.nonet.cluster.internal.running.AgentSystems;
-import io.nonet.cluster.internal.Machines;
-import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.KnownDifference;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.running.AgentSystem;
+import io.nonet.cluster.internal.running.AgentSystems;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.config.internal.MachineFile;
@@ -26,15 +26,17 @@ final class StockElection {
 
     private final RoundContext context;
     private final Cluster cluster;
-private final Machines machines;
-private final AgentSystems systems;
+    private final Machines machines;
+    private final AgentSystems systems;
     private final AgentSystem consul;
     private final long begin;
 
     /** Call it just before the leader is hit. */
     StockElection(RoundContext context) {
         this.context = context;
-        this.cluster = context.cluster; this.machines = context.cluster.machines(); this.systems = context.cluster.systems();
+        this.cluster = context.cluster;
+        this.machines = context.cluster.machines();
+        this.systems = context.cluster.systems();
         this.consul = systems.consul();
         context.faults.afterwards(() -> restore(consul.servers()));
         context.story.step(
@@ -49,8 +51,7 @@ private final AgentSystems systems;
     }
 
     private void slowDown(NodeSpec server) {
-        machines.of(server)
-                .write(List.of(new MachineFile(FILE, "{\"performance\": {\"raft_multiplier\": 5}}", 0644)));
+        machines.of(server).write(List.of(new MachineFile(FILE, "{\"performance\": {\"raft_multiplier\": 5}}", 0644)));
         try {
             cluster.consul(server).agent().reload();
         } finally {

@@ -1,11 +1,10 @@
 package io.nonet.trial.internal.disturb;
 
-import java.util.function.BiFunction;
-import io.nonet.cluster.internal.running.ClusterClients;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.running.ClusterClients;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.trial.internal.jobs.InconclusiveException;
@@ -29,6 +28,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -38,7 +38,7 @@ public final class TargetPicker {
 
     private final Setup setup;
     private final Cluster cluster;
-private final ClusterClients clusterClients;
+    private final ClusterClients clusterClients;
     private final TrialJobs jobs;
     private final Set<Group> aimedAt = new LinkedHashSet<>();
     private final Set<Group> hit = new HashSet<>();
@@ -58,7 +58,8 @@ private final ClusterClients clusterClients;
 
     TargetPicker(Setup setup, Random random) {
         this.setup = setup;
-        this.cluster = setup.cluster(); this.clusterClients = setup.cluster().clients();
+        this.cluster = setup.cluster();
+        this.clusterClients = setup.cluster().clients();
         this.jobs = setup.jobs();
         this.random = random;
     }
@@ -77,8 +78,10 @@ private final ClusterClients clusterClients;
      * The next group for a disturbance that hits one at a time. Unless the user has named a service, it aims only at the groups for which it
      * runs by default, if there are any.
      */
-    Optional<Group> next(BiFunction<Group, Members, Optional<SelectionReason>> selectionReason, Predicate<Group> which) {
-        Predicate<Group> callsForIt = group -> selectionReason.apply(group, new Members(jobs.groups()))
+    Optional<Group> next(
+            BiFunction<Group, Members, Optional<SelectionReason>> selectionReason, Predicate<Group> which) {
+        Predicate<Group> callsForIt = group -> selectionReason
+                .apply(group, new Members(jobs.groups()))
                 .filter(SelectionReason::isDefault)
                 .isPresent();
         boolean narrows = setup.service().isEmpty() && jobs.groups().stream().anyMatch(callsForIt);

@@ -1,6 +1,5 @@
 package io.nonet.trial.internal.edit;
 
-import io.nonet.jobs.internal.model.JobReader;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.edit.NotEditableException;
@@ -8,6 +7,7 @@ import io.nonet.jobs.internal.edit.Statement;
 import io.nonet.jobs.internal.model.CheckBlock;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.jobs.internal.model.Origin;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import java.time.Duration;

@@ -2,8 +2,6 @@ package io.nonet.trial.internal.facts;
 
 import io.nonet.client.nomad.TaskState;
 import io.nonet.trial.internal.facts.DataFiles.Weight;
-import io.nonet.trial.internal.facts.FileFate;
-import io.nonet.trial.internal.facts.FileOutcome;
 import io.nonet.trial.internal.round.Disk;
 import io.nonet.trial.internal.round.Disk.File;
 import io.nonet.trial.internal.round.Disk.Sign;

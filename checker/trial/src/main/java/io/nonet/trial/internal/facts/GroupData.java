@@ -2,7 +2,6 @@ package io.nonet.trial.internal.facts;
 
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
-import io.nonet.trial.internal.facts.FileFate;
 import io.nonet.trial.internal.round.Disk;
 import io.nonet.trial.internal.round.DiskRecord;
 import io.nonet.trial.internal.round.DisturbanceEffect;

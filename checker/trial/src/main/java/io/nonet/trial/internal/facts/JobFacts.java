@@ -74,9 +74,7 @@ public final class JobFacts implements Located {
         return Collections.min(record.groups(), completeLast).group().origin();
     }
 
-
     public static List<JobFacts> jobs(RoundFacts round) {
         return round.record.jobs().stream().map(job -> new JobFacts(round, job)).toList();
     }
-
 }

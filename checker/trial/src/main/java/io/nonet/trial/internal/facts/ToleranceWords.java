@@ -1,14 +1,15 @@
 package io.nonet.trial.internal.facts;
 
-import io.nonet.trial.internal.facts.Tolerance.Allowance;
-import java.util.Set;
-import java.util.List;
-import java.util.Collections;
-import io.nonet.trial.internal.round.Limits;
-import io.nonet.trial.internal.round.Kind;
-import io.nonet.trial.internal.round.Impact;
-import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.observe.Observation.JobTried;
+import io.nonet.trial.internal.facts.Tolerance.Allowance;
+import io.nonet.trial.internal.finding.FindingType;
+import io.nonet.trial.internal.round.Impact;
+import io.nonet.trial.internal.round.Kind;
+import io.nonet.trial.internal.round.Limits;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+
 /** Says in words what a disturbance may cost a job. */
 public final class ToleranceWords {
     private ToleranceWords() {}

@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.finding;
 
-import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Finding;
+import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
 import java.time.Duration;
 import java.util.Collection;

@@ -1,9 +1,9 @@
 package io.nonet.trial.internal.fit;
 
-import io.nonet.jobs.internal.placement.Constraint;
 import io.nonet.jobs.internal.model.Mounts;
 import io.nonet.jobs.internal.model.Privileges;
 import io.nonet.jobs.internal.placement.ClientProperties;
+import io.nonet.jobs.internal.placement.Constraint;
 import io.nonet.jobs.internal.placement.VolumePlacement;
 import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.scenarios.workload.JobNeeds.Sharing;

@@ -1,12 +1,12 @@
 package io.nonet.trial.internal.fit;
 
 import io.nonet.jobs.internal.model.JobModel;
-import io.nonet.jobs.internal.prepare.JobObstacles;
 import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.model.ObstacleList;
 import io.nonet.jobs.internal.placement.ClientProperties;
 import io.nonet.jobs.internal.placement.Constraint;
 import io.nonet.jobs.internal.prepare.AdaptedJob;
+import io.nonet.jobs.internal.prepare.JobObstacles;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
@@ -136,9 +136,7 @@ public final class ClusterFit {
 
     /** Adds only Vault and Connect, if jobs need them and the cluster is not like the user's, and names what keeps a job from running whatever its placement. */
     public static FittedCluster complete(Topology base, List<AdaptedJob> jobs) {
-        Topology topology = base.like().isPresent()
-                ? WithheldValues.giveTo(base, jobs)
-                : withComponents(base, jobs);
+        Topology topology = base.like().isPresent() ? WithheldValues.giveTo(base, jobs) : withComponents(base, jobs);
         return new FittedCluster(
                 topology, Differences.ofCluster(base, topology), new ObstacleList(obstacles(topology, jobs)));
     }
@@ -264,7 +262,8 @@ public final class ClusterFit {
             }
             JobObstacles.obstaclesInNewVault(job)
                     .forEach(obstacle -> found.add(Obstacle.of(obstacle).prefixed(prefix)));
-            if (!WithheldValues.region(job).isEmpty() && !WithheldValues.region(job).equals(topology.region())) {
+            if (!WithheldValues.region(job).isEmpty()
+                    && !WithheldValues.region(job).equals(topology.region())) {
                 found.add(Obstacle.of(prefix + "the job is for the region " + WithheldValues.region(job)
                         + ", and the cluster has only " + topology.region()));
             }

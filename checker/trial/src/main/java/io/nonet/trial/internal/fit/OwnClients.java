@@ -3,9 +3,9 @@ package io.nonet.trial.internal.fit;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.jobs.internal.placement.ClientProperties;
+import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.jobs.internal.refusals.ClientOffer;
 import io.nonet.jobs.internal.refusals.Refusals;
-import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.topology.ClientSettings;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;

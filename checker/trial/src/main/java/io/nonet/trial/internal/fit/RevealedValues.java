@@ -1,13 +1,13 @@
 package io.nonet.trial.internal.fit;
 
-import io.nonet.topology.profiles.internal.StatedProfile;
-import io.nonet.topology.profiles.internal.AgentProfiles;
-import io.nonet.topology.settings.internal.SettingWords;
-import io.nonet.topology.settings.internal.MissingValue;
 import io.nonet.topology.ClientSettings;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
+import io.nonet.topology.profiles.internal.AgentProfiles;
+import io.nonet.topology.profiles.internal.StatedProfile;
+import io.nonet.topology.settings.internal.MissingValue;
+import io.nonet.topology.settings.internal.SettingWords;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package io.nonet.trial.internal.fit;
 
-import io.nonet.topology.profiles.internal.AgentProfiles;
 import io.nonet.jobs.internal.placement.Constraint;
-import io.nonet.jobs.internal.refusals.ClientOffer;
 import io.nonet.jobs.internal.prepare.AdaptedJob;
+import io.nonet.jobs.internal.refusals.ClientOffer;
 import io.nonet.topology.Topology;
+import io.nonet.topology.profiles.internal.AgentProfiles;
 import io.nonet.topology.settings.internal.MissingValue;
 import java.util.List;
 
@@ -37,10 +37,8 @@ final class WithheldValues {
                     jobs.stream().anyMatch(job -> job.file().hcl().contains(value)) || (!isSecret && !about.isEmpty()));
         });
         boolean lacksRegion = base.nomadClients().stream()
-                .anyMatch(client -> MissingValue.isIn(AgentProfiles.of(base)
-                        .orElseThrow()
-                        .withheld(client)
-                        .getOrDefault("region", "")));
+                .anyMatch(client -> MissingValue.isIn(
+                        AgentProfiles.of(base).orElseThrow().withheld(client).getOrDefault("region", "")));
         return lacksRegion && base.region().equals("global") ? withRegion(topology, jobs) : topology;
     }
 

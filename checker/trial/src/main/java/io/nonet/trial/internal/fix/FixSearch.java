@@ -1,8 +1,8 @@
 package io.nonet.trial.internal.fix;
 
 import io.nonet.jobs.internal.edit.NotEditableException;
-import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Advice;
+import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
 import io.nonet.trial.internal.fix.FoundChanges.Decision;
 import io.nonet.trial.internal.fix.FoundChanges.Fate;

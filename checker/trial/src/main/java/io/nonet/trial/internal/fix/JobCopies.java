@@ -1,10 +1,10 @@
 package io.nonet.trial.internal.fix;
 
 import io.nonet.jobs.internal.edit.NotEditableException;
-import io.nonet.observe.Observation.JobTried;
-import io.nonet.jobs.internal.prepare.AdaptedJob;
-import io.nonet.scenarios.workload.JobFile;
 import io.nonet.jobs.internal.parse.JobSource;
+import io.nonet.jobs.internal.prepare.AdaptedJob;
+import io.nonet.observe.Observation.JobTried;
+import io.nonet.scenarios.workload.JobFile;
 import io.nonet.trial.internal.edit.AdviceEditor;
 import io.nonet.trial.internal.run.TrialRequest;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package io.nonet.trial.internal.fix;
 
-import io.nonet.cluster.internal.running.AgentSystems;
-import io.nonet.cluster.internal.Machines;
-import io.nonet.cluster.internal.ClusterDirectory;
-import io.nonet.jobs.internal.parse.JobRefusal;
-import io.nonet.jobs.internal.running.ClusterJob;
 import io.nonet.client.nomad.Job;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.Machines;
+import io.nonet.cluster.internal.running.AgentSystems;
+import io.nonet.jobs.internal.parse.JobRefusal;
+import io.nonet.jobs.internal.running.ClusterJob;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.RunningJob;
@@ -47,7 +47,9 @@ public record SameCluster(Cluster cluster, ClusterDirectory directory, Machines 
 
     private void removeChangedAfter(long index, List<RunningJob> jobs) {
         TrialJobs.remove(
-                cluster, systems, jobs.stream().filter(job -> lastChange(job) > index).toList());
+                cluster,
+                systems,
+                jobs.stream().filter(job -> lastChange(job) > index).toList());
     }
 
     /** The Raft index at which a job of that name was last submitted; 0 if there is none. */

@@ -1,10 +1,10 @@
 package io.nonet.trial.internal.fix;
 
 import io.nonet.jobs.internal.edit.NotEditableException;
+import io.nonet.observe.Advice;
 import io.nonet.observe.Diagnosis.Evidence;
 import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Diagnosis.Severity;
-import io.nonet.observe.Advice;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.fix.FoundChanges.Decision;

@@ -3,10 +3,10 @@ package io.nonet.trial.internal.git;
 import io.nonet.cluster.internal.TemporaryFolder;
 import io.nonet.jobs.internal.outline.ReadFiles;
 import io.nonet.jobs.internal.outline.Reading;
-import io.nonet.support.internal.FileErrors;
+import io.nonet.jobs.internal.parse.JobSource;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.jobs.internal.parse.JobSource;
+import io.nonet.support.internal.FileErrors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -77,9 +77,12 @@ public final class OldFiles implements AutoCloseable {
         }
         Reading reading = JobSource.of(file).reading();
         // What the user has built is the new version.
-JobFile copy = JobSource.of(file).withoutBuilds().withFiles(name + ":" + path.getFileName(), old.hcl(), old.path(), variables);
-return JobSource.of(copy).withReading(reading
-                        .in(reading.scopeOf(path).in(revision.rootOf(old.path().orElseThrow()))));
+        JobFile copy = JobSource.of(file)
+                .withoutBuilds()
+                .withFiles(name + ":" + path.getFileName(), old.hcl(), old.path(), variables);
+        return JobSource.of(copy)
+                .withReading(reading.in(
+                        reading.scopeOf(path).in(revision.rootOf(old.path().orElseThrow()))));
     }
 
     @Override

@@ -1,15 +1,15 @@
 package io.nonet.trial.internal.jobs;
 
-import io.nonet.cluster.internal.Machines;
-import io.nonet.junit.internal.FailureWords;
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.jobs.internal.model.EventType;
 import io.nonet.junit.Story;
+import io.nonet.junit.internal.FailureWords;
 import io.nonet.observe.internal.Notes;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.support.internal.Resources;
@@ -36,7 +36,7 @@ public final class AppArmorProfiles {
     private static final Duration TO_FAIL_AGAIN = Duration.ofSeconds(30);
 
     private final Cluster cluster;
-private final Machines machines;
+    private final Machines machines;
     private final Story story;
 
     /** A process to which a profile has denied something, and which has not exited with 0. */
@@ -48,7 +48,8 @@ private final Machines machines;
     }
 
     public AppArmorProfiles(Cluster cluster, Machines machines) {
-        this.cluster = cluster; this.machines = machines;
+        this.cluster = cluster;
+        this.machines = machines;
         this.story = new Story(cluster.timeline());
     }
 

@@ -1,10 +1,10 @@
 package io.nonet.trial.internal.jobs;
 
-import io.nonet.jobs.internal.running.SubmittedJob;
-import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.Allocation;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.jobs.internal.model.ServiceBlock;
+import io.nonet.jobs.internal.running.SubmittedJob;
 import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.start.CheckAnswer;
 import java.time.Duration;

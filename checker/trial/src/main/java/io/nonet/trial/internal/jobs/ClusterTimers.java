@@ -1,9 +1,9 @@
 package io.nonet.trial.internal.jobs;
 
-import io.nonet.cluster.internal.running.AgentSystems;
-import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.AgentTimers;
+import io.nonet.cluster.internal.running.AgentSystem;
+import io.nonet.cluster.internal.running.AgentSystems;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -19,9 +19,7 @@ public record ClusterTimers(AgentTimers servers, AgentTimers clients, Optional<A
         return new ClusterTimers(
                 nomad.timers(),
                 nomad.timers(cluster.topology().nomadClients()),
-                cluster.topology().hasConsul()
-                        ? Optional.of(systems.consul().timers())
-                        : Optional.empty());
+                cluster.topology().hasConsul() ? Optional.of(systems.consul().timers()) : Optional.empty());
     }
 
     /** The limit for what the agents do by their timers, such as an election, or giving up a client. */

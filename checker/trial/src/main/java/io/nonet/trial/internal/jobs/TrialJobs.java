@@ -1,28 +1,28 @@
 package io.nonet.trial.internal.jobs;
 
-import io.nonet.cluster.internal.running.AgentSystems;
-import io.nonet.junit.internal.FailureWords;
-import io.nonet.jobs.internal.prepare.JobPreparation;
-import io.nonet.cluster.internal.running.RunningCluster;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Workarounds;
+import io.nonet.cluster.internal.running.AgentSystems;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.jobs.internal.KeptData;
 import io.nonet.jobs.internal.health.JobVersion;
 import io.nonet.jobs.internal.health.Uptime;
 import io.nonet.jobs.internal.model.ServiceBlock;
-import io.nonet.junit.Story;
-import io.nonet.observe.internal.Notes;
 import io.nonet.jobs.internal.prepare.AdaptedJob;
+import io.nonet.jobs.internal.prepare.JobPreparation;
+import io.nonet.jobs.internal.prepare.PlannedJob;
+import io.nonet.jobs.internal.running.StartWatch;
+import io.nonet.junit.Story;
+import io.nonet.junit.internal.FailureWords;
+import io.nonet.observe.internal.Notes;
 import io.nonet.scenarios.workload.AllocationHealth;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.jobs.internal.prepare.PlannedJob;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.jobs.internal.running.StartWatch;
 import io.nonet.scenarios.workload.TaskEndedException;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Reach;
@@ -68,13 +68,14 @@ public final class TrialJobs {
     private volatile Duration workTime = Duration.ZERO;
 
     private final Cluster cluster;
-private final AgentSystems systems;
+    private final AgentSystems systems;
     private final Story story;
     private final Waits waits;
 
     private TrialJobs(Cluster cluster, AgentSystems systems, ClusterTimers timers, List<TrialJob> all) {
         this.timers = timers;
-        this.cluster = cluster; this.systems = systems;
+        this.cluster = cluster;
+        this.systems = systems;
         this.story = new Story(cluster.timeline());
         this.waits = new Waits(cluster.timeline());
         this.current = new CopyOnWriteArrayList<>(all);
@@ -92,9 +93,10 @@ private final AgentSystems systems;
         Map<String, TrialJob> byId = new LinkedHashMap<>();
         for (AdaptedJob job : JobFiles.configuringClientsOnce(jobs)) {
             JobFile file = job.file();
-            PlannedJob planned =
-                    story.step("plan job file " + file.name(), () -> new JobPreparation(cluster).prepareWork(job, jobs));
-            TrialJob other = byId.put(planned.spec().id(), new TrialJob(cluster, cluster.systems(), timers, file, planned));
+            PlannedJob planned = story.step(
+                    "plan job file " + file.name(), () -> new JobPreparation(cluster).prepareWork(job, jobs));
+            TrialJob other =
+                    byId.put(planned.spec().id(), new TrialJob(cluster, cluster.systems(), timers, file, planned));
             if (other != null) {
                 throw new JobFileException(
                         file.name() + ": job " + other.id() + " is also in " + other.file + "; give only one of them");
@@ -109,12 +111,20 @@ private final AgentSystems systems;
      * @param refused gets each job that the clients cannot run, which is then left out
      */
     public static TrialJobs planKeeping(
-            RunningCluster cluster, List<AdaptedJob> jobs, KeptData data, BiConsumer<AdaptedJob, JobFileException> refused) {
+            RunningCluster cluster,
+            List<AdaptedJob> jobs,
+            KeptData data,
+            BiConsumer<AdaptedJob, JobFileException> refused) {
         ClusterTimers timers = ClusterTimers.of(cluster, cluster.systems());
         List<TrialJob> planned = new ArrayList<>();
         for (AdaptedJob job : JobFiles.configuringClientsOnce(jobs)) {
             try {
-                planned.add(new TrialJob(cluster, cluster.systems(), timers, job.file(), new JobPreparation(cluster).prepare(job, jobs, data)));
+                planned.add(new TrialJob(
+                        cluster,
+                        cluster.systems(),
+                        timers,
+                        job.file(),
+                        new JobPreparation(cluster).prepare(job, jobs, data)));
             } catch (JobFileException e) {
                 refused.accept(job, e);
             }
@@ -540,15 +550,17 @@ private final AgentSystems systems;
 
     /** Removes the jobs from Nomad, which would count their failed allocations for new jobs of the same names. */
     public void remove() {
-        remove(cluster, systems, all.stream().<RunningJob>map(job -> job.running).toList());
+        remove(
+                cluster,
+                systems,
+                all.stream().<RunningJob>map(job -> job.running).toList());
     }
 
     /** Removes any jobs that were submitted. */
     public static void remove(Cluster cluster, AgentSystems systems, List<RunningJob> jobs) {
         jobs.forEach(job -> job.nomad().jobs().stop(job.id(), true));
-        Duration toStop = systems.nomad()
-                .timers(cluster.topology().nomadClients())
-                .maxKillTimeout();
+        Duration toStop =
+                systems.nomad().timers(cluster.topology().nomadClients()).maxKillTimeout();
         new Waits(cluster.timeline())
                 .forCluster("nothing is left of the jobs", Waits.RECOVERY.plus(toStop), Waits.that(() -> {
                     cluster.nomad().collectGarbage();

@@ -1,9 +1,9 @@
 package io.nonet.trial.internal.jobs;
 
-import io.nonet.junit.internal.FailureWords;
 import io.nonet.client.ClientException;
 import io.nonet.cluster.NoAgreedLeaderException;
 import io.nonet.junit.Story;
+import io.nonet.junit.internal.FailureWords;
 import io.nonet.observe.Observation.LogLine;
 import io.nonet.observe.Timeline;
 import io.nonet.scenarios.workload.Polling;

@@ -1,10 +1,10 @@
 package io.nonet.trial.internal.jobs;
 
-import io.nonet.cluster.internal.running.AgentSystems;
-import io.nonet.jobs.internal.running.ClusterJob;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobStub;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.running.AgentSystems;
+import io.nonet.jobs.internal.running.ClusterJob;
 import io.nonet.junit.Story;
 import io.nonet.scenarios.workload.RunningJob;
 import java.time.Duration;
@@ -21,12 +21,13 @@ public final class WorkLaunch {
     private static final Duration SOON_DUE = Duration.ofSeconds(70);
 
     private final Cluster cluster;
-private final AgentSystems systems;
+    private final AgentSystems systems;
     private final Story story;
     private final Waits waits;
 
     private WorkLaunch(Cluster cluster, AgentSystems systems) {
-        this.cluster = cluster; this.systems = systems;
+        this.cluster = cluster;
+        this.systems = systems;
         this.story = new Story(cluster.timeline());
         this.waits = new Waits(cluster.timeline());
     }

@@ -1,12 +1,12 @@
 package io.nonet.trial.internal.observe;
 
-import io.nonet.junit.internal.FailureWords;
 import static java.util.Objects.requireNonNullElse;
 
-import io.nonet.cluster.internal.RepeatedWork;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
+import io.nonet.cluster.internal.RepeatedWork;
 import io.nonet.junit.Story;
+import io.nonet.junit.internal.FailureWords;
 import io.nonet.observe.Timeline;
 import io.nonet.scenarios.trial.JobCheck;
 import io.nonet.scenarios.trial.JobCheck.Moment;

@@ -1,13 +1,13 @@
 package io.nonet.trial.internal.observe;
 
-import io.nonet.cluster.internal.running.AgentSystems;
-import io.nonet.cluster.internal.Machines;
-import io.nonet.junit.internal.FailureWords;
-import io.nonet.cluster.internal.RepeatedWork;
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.Machines;
+import io.nonet.cluster.internal.RepeatedWork;
+import io.nonet.cluster.internal.running.AgentSystems;
 import io.nonet.jobs.internal.relay.Relay;
+import io.nonet.junit.internal.FailureWords;
 import io.nonet.topology.internal.ConsulNames;
 import io.nonet.trial.internal.jobs.ClusterTimers;
 import io.nonet.trial.internal.round.Phrases;
@@ -41,8 +41,8 @@ public final class ClusterWatch implements AutoCloseable {
     private static final Queue<ClusterWatch> OPEN = new ConcurrentLinkedQueue<>();
 
     private final Cluster cluster;
-private final Machines machines;
-private final AgentSystems systems;
+    private final Machines machines;
+    private final AgentSystems systems;
     private final ClusterTimers timers;
     private final HostLoad ofNonet = HostLoad.ofNonet();
     private final Predicate<String> isDisturbed;
@@ -62,13 +62,17 @@ private final AgentSystems systems;
      * @param relayFailures how often the relay has not answered so far
      */
     public ClusterWatch(
-            Cluster cluster, Machines machines, AgentSystems systems,
+            Cluster cluster,
+            Machines machines,
+            AgentSystems systems,
             ClusterTimers timers,
             Predicate<String> isDisturbed,
             Supplier<Optional<Relay.Work>> control,
             LongSupplier relayFailures) {
         HostLoad ofCluster = HostLoad.ofCluster();
-        this.cluster = cluster; this.machines = machines; this.systems = systems;
+        this.cluster = cluster;
+        this.machines = machines;
+        this.systems = systems;
         this.timers = timers;
         this.isDisturbed = isDisturbed;
         this.readyClients = cluster.nomad().nodes().list().stream()

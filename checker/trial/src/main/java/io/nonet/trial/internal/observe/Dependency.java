@@ -1,11 +1,11 @@
 package io.nonet.trial.internal.observe;
 
-import io.nonet.cluster.internal.running.AgentSystems;
-import io.nonet.cluster.internal.Machines;
 import io.nonet.chaos.link.internal.ServiceCatalog;
 import io.nonet.chaos.link.internal.TaskTraffic;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.Machines;
+import io.nonet.cluster.internal.running.AgentSystems;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.jobs.Waits;
@@ -40,7 +40,8 @@ public record Dependency(Group caller, String service, boolean wasSeen) {
     }
 
     /** Watches who calls whom while Nonet's clients send their requests, and an action runs. */
-    public static List<Dependency> watch(Cluster cluster, Machines machines, AgentSystems systems, TrialJobs jobs, Runnable meanwhile) {
+    public static List<Dependency> watch(
+            Cluster cluster, Machines machines, AgentSystems systems, TrialJobs jobs, Runnable meanwhile) {
         List<TaskTraffic.Call> calls = new TaskTraffic(cluster, machines).watch(() -> {
             meanwhile.run();
             new Waits(cluster.timeline())
@@ -57,7 +58,9 @@ public record Dependency(Group caller, String service, boolean wasSeen) {
                     .collect(Collectors.toSet());
             candidates(caller, jobs.groups()).forEach(service -> {
                 boolean wasSeen = !Collections.disjoint(
-                        targets, instances.computeIfAbsent(service.name(), new ServiceCatalog(cluster, machines, systems)::instances));
+                        targets,
+                        instances.computeIfAbsent(
+                                service.name(), new ServiceCatalog(cluster, machines, systems)::instances));
                 if (wasSeen || caller.block().lookups().stream().anyMatch(lookup -> service.isFoundBy(lookup))) {
                     found.add(new Dependency(caller, service.name(), wasSeen));
                 }

@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.observe;
 
-import io.nonet.cluster.internal.Machines;
 import io.nonet.client.nomad.Allocation;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.trial.internal.round.Disk;
 import io.nonet.trial.internal.round.Disk.File;
 import io.nonet.trial.internal.round.Disk.Place;

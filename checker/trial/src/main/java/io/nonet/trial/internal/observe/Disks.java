@@ -1,8 +1,8 @@
 package io.nonet.trial.internal.observe;
 
-import io.nonet.cluster.internal.Machines;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.trial.internal.facts.DataFiles;
 import io.nonet.trial.internal.jobs.TrialJobs;

@@ -1,12 +1,12 @@
 package io.nonet.trial.internal.observe;
 
-import io.nonet.cluster.internal.Machines;
-import io.nonet.cluster.internal.RepeatedWork;
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.MachineException;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.RepeatedWork;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.scenarios.workload.AllocationHealth;
 import io.nonet.topology.NodeSpec;
@@ -49,7 +49,7 @@ public final class JobWatch implements AutoCloseable {
     private static final Duration TO_SEE_AN_EVENT = Duration.ofSeconds(1);
 
     private final Cluster cluster;
-private final Machines machines;
+    private final Machines machines;
     private final TrialJobs jobs;
     private final Spans<Group> tooMany = new Spans<>();
     /** The most copies of each group that ran at once, as the names of their clients. */
@@ -70,7 +70,8 @@ private final Machines machines;
     private volatile long lastChange;
 
     public JobWatch(Cluster cluster, Machines machines, TrialJobs jobs) {
-        this.cluster = cluster; this.machines = machines;
+        this.cluster = cluster;
+        this.machines = machines;
         this.jobs = jobs;
         this.endedBefore = jobs.all.stream()
                 .filter(job -> !job.isBatch())
@@ -142,8 +143,8 @@ private final Machines machines;
         List<Allocation> possible = known.values().stream()
                 .filter(one -> !gone.contains(one.id()))
                 .filter(one -> !one.clientStatus().equals("pending"))
-                .filter(one -> TrialJob.isPlaced(one)
-                        || machines.of(one.nodeName()).isUp())
+                .filter(one ->
+                        TrialJob.isPlaced(one) || machines.of(one.nodeName()).isUp())
                 .toList();
         Set<String> alive = new HashSet<>();
         if (!groups(group -> possible.stream().filter(group::has).count() > group.count())

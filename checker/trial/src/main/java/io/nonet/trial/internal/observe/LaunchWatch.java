@@ -2,8 +2,8 @@ package io.nonet.trial.internal.observe;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nonet.cluster.internal.RepeatedWork;
 import io.nonet.client.ClientException;
+import io.nonet.cluster.internal.RepeatedWork;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.jobs.WorkLaunch;

@@ -1,8 +1,8 @@
 package io.nonet.trial.internal.observe;
 
-import io.nonet.cluster.internal.Machines;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.jobs.TrialJobs;
@@ -21,7 +21,8 @@ public final class Leftovers {
     private Leftovers() {}
 
     /** What is still left of each job after the time limit. */
-    public static Map<TrialJob, List<String>> await(Cluster cluster, Machines machines, TrialJobs jobs, JobWatch watch) {
+    public static Map<TrialJob, List<String>> await(
+            Cluster cluster, Machines machines, TrialJobs jobs, JobWatch watch) {
         Map<TrialJob, List<String>> left = new HashMap<>();
         new Waits(cluster.timeline())
                 .until("stopped allocations are cleaned up", Waits.RECOVERY.plus(jobs.killTimeout()), () -> {

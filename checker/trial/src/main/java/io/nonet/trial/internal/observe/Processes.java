@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.observe;
 
-import io.nonet.cluster.internal.Machines;
 import io.nonet.client.nomad.Allocation;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.trial.internal.start.TaskProcesses;
 import java.util.HashMap;
 import java.util.List;

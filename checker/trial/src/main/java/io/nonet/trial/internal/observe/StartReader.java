@@ -1,8 +1,8 @@
 package io.nonet.trial.internal.observe;
 
-import io.nonet.cluster.internal.Machines;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.MachineException;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.jobs.internal.image.TaskImages;
 import io.nonet.jobs.internal.model.EventType;
 import io.nonet.jobs.internal.model.GroupBlock;

@@ -1,8 +1,8 @@
 package io.nonet.trial.internal.observe;
 
-import io.nonet.cluster.internal.Machines;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.jobs.internal.model.EventType;
 import io.nonet.junit.Story;
 import io.nonet.trial.internal.facts.DataFiles;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 /** Finds the files that a task writes only when it is told to stop. They show that it has kept something in its memory. */
 final class Stops {
     private final Cluster cluster;
-private final Machines machines;
+    private final Machines machines;
     private final TrialJobs jobs;
     private final Instant since;
     /** The ids of the allocations that are watched. */
@@ -36,7 +36,8 @@ private final Machines machines;
 
     /** @param since when the jobs were started, by the cluster's clock */
     Stops(Cluster cluster, Machines machines, TrialJobs jobs, Instant since) {
-        this.cluster = cluster; this.machines = machines;
+        this.cluster = cluster;
+        this.machines = machines;
         this.jobs = jobs;
         this.since = since;
     }

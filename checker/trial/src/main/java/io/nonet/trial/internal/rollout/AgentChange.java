@@ -1,20 +1,20 @@
 package io.nonet.trial.internal.rollout;
 
-import io.nonet.topology.profiles.internal.StatedProfile;
-import io.nonet.topology.settings.internal.AgentSettings;
-import io.nonet.topology.profiles.internal.AgentProfiles;
-import io.nonet.topology.profiles.internal.AgentText;
-import io.nonet.topology.settings.internal.ConfigurationWriter;
-import io.nonet.topology.settings.internal.AgentSetting;
-import io.nonet.topology.settings.internal.MissingValue;
-import io.nonet.topology.profiles.internal.FilteredFile;
 import io.nonet.topology.Agent;
 import io.nonet.topology.ClientSettings;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
-import io.nonet.topology.versions.internal.VersionFacts;
+import io.nonet.topology.profiles.internal.AgentProfiles;
 import io.nonet.topology.profiles.internal.AgentProfiles.Profile;
+import io.nonet.topology.profiles.internal.AgentText;
+import io.nonet.topology.profiles.internal.FilteredFile;
+import io.nonet.topology.profiles.internal.StatedProfile;
+import io.nonet.topology.settings.internal.AgentSetting;
+import io.nonet.topology.settings.internal.AgentSettings;
+import io.nonet.topology.settings.internal.ConfigurationWriter;
+import io.nonet.topology.settings.internal.MissingValue;
+import io.nonet.topology.versions.internal.VersionFacts;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -52,7 +52,9 @@ public record AgentChange(Topology from, Topology to) {
         }
         VerbatimAgents written = written();
         for (Profile today : profiles(from)) {
-            counterpart(today).ifPresent(next -> found.addAll(new SettingChanges(from, to, this::stays, written).between(today, next)));
+            counterpart(today)
+                    .ifPresent(next ->
+                            found.addAll(new SettingChanges(from, to, this::stays, written).between(today, next)));
         }
         if (from.acl() && changesVersion(Agent.NOMAD) && written.hasIdentities()) {
             found.add(new AgentDifference(
@@ -116,8 +118,8 @@ public record AgentChange(Topology from, Topology to) {
     /** The setting by which one of today's clients gives a host volume another folder, or none. Empty if the volume keeps its folder. */
     public Optional<AgentDifference> movesVolume(NodeSpec client, String volume) {
         String key = "client.host_volume." + volume + ".path";
-        Optional<Profile> kind = AgentProfiles.of(from)
-                .flatMap(like -> like.nearest(Agent.NOMAD, Role.NOMAD_CLIENT.label(), client));
+        Optional<Profile> kind =
+                AgentProfiles.of(from).flatMap(like -> like.nearest(Agent.NOMAD, Role.NOMAD_CLIENT.label(), client));
         Optional<String> before = kind.flatMap(today -> folder(from, today, key));
         Optional<String> after = kind.flatMap(this::counterpart).flatMap(next -> folder(to, next, key));
         if (before.isEmpty() || before.equals(after) || MissingValue.isIn(before.get() + after.orElse(""))) {

@@ -1,16 +1,16 @@
 package io.nonet.trial.internal.rollout;
 
-import io.nonet.cluster.internal.running.Readiness;
-import io.nonet.cluster.internal.running.ConsulControl;
-import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.cluster.internal.running.AgentRestart;
-import io.nonet.cluster.Service;
-import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.client.ClientException;
+import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.Capability;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.running.AgentRestart;
+import io.nonet.cluster.internal.running.AgentSystem;
+import io.nonet.cluster.internal.running.ConsulControl;
 import io.nonet.cluster.internal.running.Procedure;
+import io.nonet.cluster.internal.running.Readiness;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Subnet;
@@ -189,7 +189,18 @@ public final class AgentRollout {
         cluster.shell(node)
                 .asCommand(
                         "sv restart /etc/service/" + agent.label(),
-                        new AgentRestart(cluster, cluster.directory(), cluster.machines(), cluster.outages(), cluster.credentials(), cluster.reports(), cluster.systems(), cluster.procedure(), node, agent, AgentRestart.START_LIMIT)::runWithoutCatchingUp);
+                        new AgentRestart(
+                                cluster,
+                                cluster.directory(),
+                                cluster.machines(),
+                                cluster.outages(),
+                                cluster.credentials(),
+                                cluster.reports(),
+                                cluster.systems(),
+                                cluster.procedure(),
+                                node,
+                                agent,
+                                AgentRestart.START_LIMIT)::runWithoutCatchingUp);
     }
 
     /** Writes only those that differ, since the needs of jobs may have added to the others. */

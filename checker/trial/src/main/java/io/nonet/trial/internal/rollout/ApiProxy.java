@@ -1,16 +1,16 @@
 package io.nonet.trial.internal.rollout;
 
-import java.util.function.Function;
-import java.util.Optional;
+import io.nonet.topology.Agent;
+import io.nonet.topology.Port;
+import io.nonet.topology.Role;
 import io.nonet.topology.internal.ConsulComponent;
 import io.nonet.topology.internal.NodeFiles;
 import io.nonet.topology.internal.NomadClientAgent;
 import io.nonet.topology.internal.PlainApi;
 import io.nonet.topology.internal.TokenNames;
-import io.nonet.topology.Agent;
-import io.nonet.topology.Port;
-import io.nonet.topology.Role;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,8 +30,8 @@ public final class ApiProxy {
     }
 
     /** @param users the agents that have the user's own files */
-static void write(List<Agent> users, Function<Agent, Optional<VerbatimAgent>> written, NodeFiles files) {
-for (Agent agent : users) {
+    static void write(List<Agent> users, Function<Agent, Optional<VerbatimAgent>> written, NodeFiles files) {
+        for (Agent agent : users) {
             written.apply(agent).ifPresent(own -> {
                 files.file(NodeFiles.startScript(agent), start(own, files, users), NodeFiles.PUBLIC);
                 if (files.node.is(agent.servers())) {

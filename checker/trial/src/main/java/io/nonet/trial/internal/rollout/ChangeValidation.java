@@ -1,21 +1,21 @@
 package io.nonet.trial.internal.rollout;
 
-import io.nonet.cluster.internal.validation.InstalledAgent;
-import io.nonet.cluster.internal.validation.AgentValidation;
-import java.util.stream.Collectors;
-import java.util.Optional;
-import java.util.List;
-import java.util.ArrayList;
-import io.nonet.topology.internal.TextCheck.Refusal;
-import io.nonet.topology.internal.KeyCheck;
-import io.nonet.trial.internal.rollout.AgentChange;
-import io.nonet.topology.Topology;
-import io.nonet.topology.Agent;
 import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.validation.AgentValidation;
+import io.nonet.cluster.internal.validation.InstalledAgent;
+import io.nonet.topology.Agent;
+import io.nonet.topology.Topology;
+import io.nonet.topology.internal.KeyCheck;
+import io.nonet.topology.internal.TextCheck.Refusal;
 import io.nonet.topology.profiles.internal.AgentProfiles;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
 /** Asks an agent's own program whether it would start after a change. */
 public final class ChangeValidation {
-private ChangeValidation() {}
+    private ChangeValidation() {}
 
     /**
      * Why an agent would not start with the next files, or as the next version. What it says against today's as well is not blamed on new

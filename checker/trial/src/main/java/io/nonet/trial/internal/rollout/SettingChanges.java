@@ -1,22 +1,22 @@
 package io.nonet.trial.internal.rollout;
 
-import io.nonet.topology.settings.internal.AgentSettings;
-import io.nonet.topology.profiles.internal.AgentProfiles;
-import io.nonet.topology.settings.internal.ConfigurationWriter;
-import io.nonet.topology.settings.internal.ConfigurationReader;
 import io.nonet.support.internal.MessageText;
-import io.nonet.topology.settings.internal.AgentSetting;
-import io.nonet.topology.settings.internal.SettingWords;
-import io.nonet.topology.settings.internal.MissingValue;
-import io.nonet.topology.settings.internal.SettingTable;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
+import io.nonet.topology.profiles.internal.AgentProfiles;
 import io.nonet.topology.profiles.internal.AgentProfiles.Profile;
+import io.nonet.topology.settings.internal.AgentSetting;
 import io.nonet.topology.settings.internal.AgentSetting.Form;
+import io.nonet.topology.settings.internal.AgentSettings;
+import io.nonet.topology.settings.internal.ConfigurationReader;
+import io.nonet.topology.settings.internal.ConfigurationWriter;
+import io.nonet.topology.settings.internal.MissingValue;
+import io.nonet.topology.settings.internal.SettingTable;
 import io.nonet.topology.settings.internal.SettingTable.Row;
 import io.nonet.topology.settings.internal.SettingTable.Treatment;
+import io.nonet.topology.settings.internal.SettingWords;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,8 +31,7 @@ import java.util.stream.Stream;
  */
 record SettingChanges(Topology from, Topology to, Predicate<AgentSetting> isKept, VerbatimAgents written) {
     List<AgentDifference> between(Profile today, Profile next) {
-        
-        
+
         Map<String, AgentSetting> old = stated(from, today);
         Map<String, AgentSetting> wanted = stated(to, next);
         Map<String, AgentSetting> all = new LinkedHashMap<>(old);
@@ -157,8 +156,7 @@ record SettingChanges(Topology from, Topology to, Predicate<AgentSetting> isKept
             return Optional.of(ConfigurationWriter.value(setting))
                     .filter(any -> isClient && row.get().detail().matches("groups|drivers|datacenter"));
         }
-        if (row.filter(one -> one.treatment() == Treatment.HONOURED).isEmpty()
-                || SettingWords.isTooQuiet(setting)) {
+        if (row.filter(one -> one.treatment() == Treatment.HONOURED).isEmpty() || SettingWords.isTooQuiet(setting)) {
             return Optional.empty();
         }
         // Only metadata and labels are masked.

@@ -1,8 +1,8 @@
 package io.nonet.trial.internal.rollout;
 
-import io.nonet.topology.settings.internal.ConfigurationWriter;
 import io.nonet.support.internal.MessageText;
 import io.nonet.topology.settings.internal.AgentSetting;
+import io.nonet.topology.settings.internal.ConfigurationWriter;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,7 +16,8 @@ final class SiteChange {
      * @param before empty if the setting is added
      * @param after empty if it is removed
      */
-    static Optional<AgentDifference> of(VerbatimAgent agent, Optional<AgentSetting> before, Optional<AgentSetting> after) {
+    static Optional<AgentDifference> of(
+            VerbatimAgent agent, Optional<AgentSetting> before, Optional<AgentSetting> after) {
         AgentSetting setting = after.or(() -> before).orElseThrow();
         String key = setting.key();
         boolean isInBoth = before.isPresent() && after.isPresent();

@@ -1,14 +1,13 @@
 package io.nonet.trial.internal.rollout;
 
-import io.nonet.topology.internal.ConsulComponent;
-import io.nonet.topology.profiles.internal.WithheldSettings;
-import io.nonet.topology.settings.internal.AgentSetting;
-import io.nonet.topology.internal.TokenNames;
-import io.nonet.topology.internal.Components;
-
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
+import io.nonet.topology.internal.Components;
+import io.nonet.topology.internal.ConsulComponent;
+import io.nonet.topology.internal.TokenNames;
+import io.nonet.topology.profiles.internal.WithheldSettings;
+import io.nonet.topology.settings.internal.AgentSetting;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumSet;
@@ -81,7 +80,8 @@ final class StandInTokens {
         List<String> rights = new ArrayList<>(List.of(ConsulComponent.rule("service_prefix", "", "read")));
         boolean isOfAgent = key.contains("agent");
         if (!isOfAgent) {
-            rights.addAll(List.of(ConsulComponent.rule("node_prefix", "", "read"), ConsulComponent.rule("query_prefix", "", "read")));
+            rights.addAll(List.of(
+                    ConsulComponent.rule("node_prefix", "", "read"), ConsulComponent.rule("query_prefix", "", "read")));
         }
         // An agent without a token of its own takes the default one.
         if (isOfAgent || (!key.endsWith("dns") && !agent.stated().has("acl.tokens.agent", "acl_agent_token"))) {

@@ -1,15 +1,15 @@
 package io.nonet.trial.internal.rollout;
 
-import io.nonet.topology.settings.internal.AgentSettings;
-import io.nonet.topology.profiles.internal.AgentText;
-import io.nonet.topology.internal.ConsulNames;
-import io.nonet.topology.settings.internal.ConfigurationReader;
-import io.nonet.topology.settings.internal.AgentSetting;
-import io.nonet.topology.settings.internal.SettingTable;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Port;
+import io.nonet.topology.internal.ConsulNames;
+import io.nonet.topology.profiles.internal.AgentText;
+import io.nonet.topology.settings.internal.AgentSetting;
+import io.nonet.topology.settings.internal.AgentSettings;
+import io.nonet.topology.settings.internal.ConfigurationReader;
 import io.nonet.topology.settings.internal.ConfigurationReader.Piece;
+import io.nonet.topology.settings.internal.SettingTable;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

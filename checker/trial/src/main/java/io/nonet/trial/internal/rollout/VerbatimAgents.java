@@ -1,13 +1,13 @@
 package io.nonet.trial.internal.rollout;
 
-import io.nonet.topology.profiles.internal.WithheldSettings;
 import io.nonet.agentfiles.internal.derive.DerivedCluster;
-import io.nonet.topology.profiles.internal.AgentProfiles;
-import io.nonet.topology.settings.internal.Merge;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
+import io.nonet.topology.profiles.internal.AgentProfiles;
 import io.nonet.topology.profiles.internal.AgentProfiles.Profile;
+import io.nonet.topology.profiles.internal.WithheldSettings;
+import io.nonet.topology.settings.internal.Merge;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;

@@ -1,15 +1,15 @@
 package io.nonet.trial.internal.rollout;
 
-import io.nonet.topology.profiles.internal.WithheldSettings;
-import io.nonet.topology.internal.NodeRendering;
-import io.nonet.topology.internal.NodeFiles;
-import io.nonet.topology.internal.Addresses;
-import io.nonet.topology.internal.Components;
-import io.nonet.topology.internal.AgentSecurity;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Port;
 import io.nonet.topology.Topology;
+import io.nonet.topology.internal.Addresses;
+import io.nonet.topology.internal.AgentSecurity;
+import io.nonet.topology.internal.Components;
+import io.nonet.topology.internal.NodeFiles;
+import io.nonet.topology.internal.NodeRendering;
+import io.nonet.topology.profiles.internal.WithheldSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +51,7 @@ public final class VerbatimFiles implements AgentSecurity {
 
     /** Whether the agents of a system have the user's text. */
     @Override
-public boolean areUsers(Agent agent) {
+    public boolean areUsers(Agent agent) {
         return all(agent).findAny().isPresent();
     }
 
@@ -66,19 +66,20 @@ public boolean areUsers(Agent agent) {
     /** Returns all files of a node, by path. */
     public Map<String, NodeFiles.Text> render(NodeSpec node, Addresses addresses, NodeFiles.Secrets secrets) {
         NodeFiles files = NodeRendering.ofComponents(topology, node, addresses, secrets);
-for (Agent agent : Agent.values()) {
-NodeRendering.addUsersBehaviour(files, agent, areUsers(agent));
-of(agent, files.node).ifPresent(written -> new VerbatimNode(tokens, newKeys, written, files).write());
-}
-if (!agents.isEmpty()) {
-ApiProxy.write(Stream.of(Agent.values()).filter(this::areUsers).toList(), agent -> of(agent, files.node), files);
-}
-return files.finish();
+        for (Agent agent : Agent.values()) {
+            NodeRendering.addUsersBehaviour(files, agent, areUsers(agent));
+            of(agent, files.node).ifPresent(written -> new VerbatimNode(tokens, newKeys, written, files).write());
+        }
+        if (!agents.isEmpty()) {
+            ApiProxy.write(
+                    Stream.of(Agent.values()).filter(this::areUsers).toList(), agent -> of(agent, files.node), files);
+        }
+        return files.finish();
     }
 
     /** Whether the servers of a system have ACLs. */
     @Override
-public boolean hasAcls(Agent agent) {
+    public boolean hasAcls(Agent agent) {
         return areUsers(agent)
                 ? topology.nodes(agent.servers()).stream()
                         .flatMap(server -> of(agent, server).stream())
@@ -88,13 +89,13 @@ public boolean hasAcls(Agent agent) {
 
     /** Whether Nonet's calls need the operator's token at some time of the change. Without ACLs, Nomad refuses a drain that has one. */
     @Override
-public boolean needsToken(Agent agent) {
+    public boolean needsToken(Agent agent) {
         return hasAcls(agent) || tokens.isEverAsked(agent);
     }
 
     /** The rules of the Consul tokens that the agents have, by the token's name. */
     @Override
-public Map<String, String> consulTokens() {
+    public Map<String, String> consulTokens() {
         if (!areUsers(Agent.CONSUL)) {
             return Components.consulTokens(topology);
         }
@@ -167,8 +168,12 @@ public Map<String, String> consulTokens() {
                 .filter(any -> denies && !lacking.isEmpty());
     }
 
-Map<String, NodeFiles.Text> withPlaceholders(NodeSpec node) { return render(node, NodeRendering.placeholderAddresses(topology), NodeRendering.PLACEHOLDERS); }
+    Map<String, NodeFiles.Text> withPlaceholders(NodeSpec node) {
+        return render(node, NodeRendering.placeholderAddresses(topology), NodeRendering.PLACEHOLDERS);
+    }
 
-/** The texts of an agent's configuration on a node, with placeholders for addresses and secrets. */
-public Map<String, String> textsOf(NodeSpec node, Agent agent) { return NodeRendering.textsAmong(withPlaceholders(node), agent); }
+    /** The texts of an agent's configuration on a node, with placeholders for addresses and secrets. */
+    public Map<String, String> textsOf(NodeSpec node, Agent agent) {
+        return NodeRendering.textsAmong(withPlaceholders(node), agent);
+    }
 }

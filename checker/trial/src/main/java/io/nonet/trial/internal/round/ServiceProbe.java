@@ -279,8 +279,8 @@ public record ServiceProbe(
     /** Returns a probe for each service that can be asked, which sends what its best check does. */
     public static List<ServiceProbe> ofChecks(List<Group> groups) {
         Map<Lookup, List<ServiceBlock>> byName = groups.stream()
-                .flatMap(group ->
-                        group.services().stream().filter(service -> Members.canAsk(service) || isOnlyByIndex(group, service)))
+                .flatMap(group -> group.services().stream()
+                        .filter(service -> Members.canAsk(service) || isOnlyByIndex(group, service)))
                 .collect(Collectors.groupingBy(
                         service -> new Lookup(service.name(), service.isInNomad()),
                         LinkedHashMap::new,

@@ -38,11 +38,12 @@ import java.util.List;
  * </ul>
  */
 final class ClusterTrouble implements Rule<JobFacts> {
-private final Rule<JobFacts> failures;
+    private final Rule<JobFacts> failures;
 
-/** @param failures the rules that find failures */
-ClusterTrouble(Rule<JobFacts> failures) { this.failures = failures; }
-
+    /** @param failures the rules that find failures */
+    ClusterTrouble(Rule<JobFacts> failures) {
+        this.failures = failures;
+    }
 
     /** Half of the shortest time that requests get to succeed again. */
     private static final int FAILING_SECONDS = 15;

@@ -1,23 +1,24 @@
 package io.nonet.trial.internal.rules;
 
-import java.util.function.Predicate;
-import io.nonet.trial.internal.facts.RoundFacts;
 import static io.nonet.trial.internal.finding.FindingType.DUPLICATE_NAME;
 
 import io.nonet.client.nomad.Allocation;
 import io.nonet.trial.internal.facts.JobFacts;
+import io.nonet.trial.internal.facts.RoundFacts;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: several allocations of a service job
  * have one name.
  */
 final class DuplicateName implements Rule<JobFacts> {
-private final Predicate<RoundFacts> hasFailedMidway;
+    private final Predicate<RoundFacts> hasFailedMidway;
 
-DuplicateName(Predicate<RoundFacts> hasFailedMidway) { this.hasFailedMidway = hasFailedMidway; }
-
+    DuplicateName(Predicate<RoundFacts> hasFailedMidway) {
+        this.hasFailedMidway = hasFailedMidway;
+    }
 
     @Override
     public void check(JobFacts job, Report report) {

@@ -1,22 +1,23 @@
 package io.nonet.trial.internal.rules;
 
-import java.util.function.Predicate;
 import static io.nonet.trial.internal.finding.FindingType.REPLACED;
 
 import io.nonet.trial.internal.facts.JobFacts;
 import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.Phrases;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It reports this case: Nomad has replaced instances in a
  * disturbance that affects no task.
  */
 final class NeedlessReplacement implements Rule<JobFacts> {
-private final Predicate<JobFacts> wasSeenToFail;
+    private final Predicate<JobFacts> wasSeenToFail;
 
-NeedlessReplacement(Predicate<JobFacts> wasSeenToFail) { this.wasSeenToFail = wasSeenToFail; }
-
+    NeedlessReplacement(Predicate<JobFacts> wasSeenToFail) {
+        this.wasSeenToFail = wasSeenToFail;
+    }
 
     @Override
     public void check(JobFacts job, Report report) {

@@ -1,9 +1,9 @@
 package io.nonet.trial.internal.rules;
 
-import io.nonet.trial.internal.round.Members;
 import static io.nonet.trial.internal.finding.FindingType.NOT_CHECKED;
 
 import io.nonet.trial.internal.facts.JobFacts;
+import io.nonet.trial.internal.round.Members;
 
 /**
  * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It allows no pass for a job of which nothing was asked,

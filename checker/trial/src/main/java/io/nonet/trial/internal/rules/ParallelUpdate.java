@@ -17,7 +17,8 @@ final class ParallelUpdate implements Rule.OfSettings<Symptoms> {
                 group.isSystem() ? group.hasDeployments() : symptoms.instances() > 1 && !report.has(NoCanary.class);
         if (symptoms.wasDownInUpdate() && group.block().update().stopsEarly() && helps) {
             String why = "Replace one instance at a time, and wait until it is healthy.";
-            report.advise(group, AdviceKind.SERIAL_UPDATE, why, ServiceAdvice.settings("update", NoCanary.oneAtATime(group)));
+            report.advise(
+                    group, AdviceKind.SERIAL_UPDATE, why, ServiceAdvice.settings("update", NoCanary.oneAtATime(group)));
         }
     }
 }

@@ -1,6 +1,5 @@
 package io.nonet.trial.internal.rules;
 
-import io.nonet.trial.internal.round.Members;
 import static io.nonet.trial.internal.finding.FindingType.REMOVED_SERVICE;
 import static io.nonet.trial.internal.round.DisturbanceEffect.GOES_BACK;
 
@@ -8,6 +7,7 @@ import io.nonet.jobs.internal.model.Lookup;
 import io.nonet.trial.internal.facts.ObservationFacts;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.JobObservation.Replaced;
+import io.nonet.trial.internal.round.Members;
 import io.nonet.trial.internal.round.ServiceProbe;
 import java.util.List;
 

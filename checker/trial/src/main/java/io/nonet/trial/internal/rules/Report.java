@@ -1,6 +1,5 @@
 package io.nonet.trial.internal.rules;
 
-import java.util.function.BiConsumer;
 import io.nonet.jobs.internal.model.Origin;
 import io.nonet.observe.Advice;
 import io.nonet.observe.Finding;
@@ -19,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -27,9 +27,8 @@ import java.util.stream.Stream;
  * unless another rule supersedes or discards it, so the order of the rules does not matter.
  */
 public final class Report {
-/** Each rule is one of this class. */
-private static final Class<?> ANY_RULE = Object.class;
-
+    /** Each rule is one of this class. */
+    private static final Class<?> ANY_RULE = Object.class;
 
     private final Optional<Report> whole;
     private final Optional<Origin> origin;

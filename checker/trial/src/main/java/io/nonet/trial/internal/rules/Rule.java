@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.rules;
 
-import java.util.function.BiConsumer;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 
@@ -41,6 +41,8 @@ interface Rule<T> extends BiConsumer<T, Report> {
         };
     }
 
-@Override
-default void accept(T facts, Report report) { check(facts, report); }
+    @Override
+    default void accept(T facts, Report report) {
+        check(facts, report);
+    }
 }

@@ -44,8 +44,9 @@ public final class Rules {
             new DependencyFailure());
 
     /** A round of an earlier release has findings in place of observations. */
-    private static final Rule<JobFacts> OBSERVATIONS =
-            all((job, report) -> job.record.findings().forEach(report::add), each(ObservationFacts::observations, OBSERVATION));
+    private static final Rule<JobFacts> OBSERVATIONS = all(
+            (job, report) -> job.record.findings().forEach(report::add),
+            each(ObservationFacts::observations, OBSERVATION));
 
     private static final Rule<ServiceFacts> SERVICE = all(
             new NoWrites(),

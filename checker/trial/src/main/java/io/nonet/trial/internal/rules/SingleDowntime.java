@@ -19,11 +19,12 @@ import java.util.stream.Collectors;
  * downtime of a single instance.
  */
 final class SingleDowntime implements Rule<JobFacts> {
-private final Rule<JobFacts> failures;
+    private final Rule<JobFacts> failures;
 
-/** @param failures the rules that find failures */
-SingleDowntime(Rule<JobFacts> failures) { this.failures = failures; }
-
+    /** @param failures the rules that find failures */
+    SingleDowntime(Rule<JobFacts> failures) {
+        this.failures = failures;
+    }
 
     @Override
     public void check(JobFacts job, Report report) {

@@ -1,10 +1,10 @@
 package io.nonet.trial.internal.rules;
 
-import io.nonet.trial.internal.round.Members;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.DisturbanceEffect;
+import io.nonet.trial.internal.round.Members;
 import io.nonet.trial.internal.round.ServiceProbe;
 import java.util.List;
 

@@ -1,11 +1,11 @@
 package io.nonet.trial.internal.run;
 
-import io.nonet.junit.internal.FailureWords;
-import io.nonet.jobs.internal.running.SubmittedJob;
-import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.jobs.internal.running.SubmittedJob;
 import io.nonet.junit.Story;
+import io.nonet.junit.internal.FailureWords;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
 import io.nonet.scenarios.trial.Disturbance;
@@ -44,7 +44,12 @@ public final class BaselineRun {
 
     /** Runs the control. The user's jobs are stopped first, since they could hold up a drain or take all room. */
     static BaselineRun run(
-            List<RunningJob> jobs, String versions, List<Disturbance> failed, long seed, Duration hold, BaselineTrial trial) {
+            List<RunningJob> jobs,
+            String versions,
+            List<Disturbance> failed,
+            long seed,
+            Duration hold,
+            BaselineTrial trial) {
         RunningCluster cluster = RunningCluster.of(jobs.get(0).cluster());
         Story story = new Story(cluster.timeline());
         try {
@@ -53,7 +58,10 @@ public final class BaselineRun {
                         cluster.readiness().check().recover(Polling.READY_AGAIN);
                         stop(cluster, jobs);
                         return KnownGoodJob.like(
-                                        jobs.stream().map(job -> SubmittedJob.of(job).model()).toList(), cluster.topology())
+                                        jobs.stream()
+                                                .map(job -> SubmittedJob.of(job).model())
+                                                .toList(),
+                                        cluster.topology())
                                 .stream()
                                 .map(job -> job.prepare(cluster, cluster.machines(), failed))
                                 .toList();
@@ -66,9 +74,9 @@ public final class BaselineRun {
                     .build();
             // Its results are no results of the user's jobs, so the run has them only as steps.
             BaselineTrial.Result part = trial.run(request, failed, cluster, result -> {
-                        story.step("baseline run: " + result.disturbance() + ", " + Phrases.verdict(result), () -> {});
-                        return result;
-                    });
+                story.step("baseline run: " + result.disturbance() + ", " + Phrases.verdict(result), () -> {});
+                return result;
+            });
             return new BaselineRun(versions, part.results(), part.ending());
         } catch (RuntimeException | AssertionError e) {
             if (Thread.currentThread().isInterrupted()) {

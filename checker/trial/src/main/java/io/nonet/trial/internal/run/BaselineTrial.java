@@ -1,20 +1,25 @@
 package io.nonet.trial.internal.run;
 
-import java.util.function.UnaryOperator;
-import java.util.Optional;
-import java.util.List;
 import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.observe.Observation.JobTried;
+import io.nonet.scenarios.trial.Disturbance;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
 /** Runs the trial of a baseline run. A trial starts such a run in turn, so it is given this. */
 interface BaselineTrial {
-/**
- * How that trial went.
- *
- * @param ending present if it ended before all its disturbances had run
- */
-record Result(List<JobTried> results, Optional<Ending> ending) {}
+    /**
+     * How that trial went.
+     *
+     * @param ending present if it ended before all its disturbances had run
+     */
+    record Result(List<JobTried> results, Optional<Ending> ending) {}
 
-/** @param recorder gets each result, and returns it */
-Result run(TrialRequest request, List<Disturbance> disturbances, RunningCluster cluster, UnaryOperator<JobTried> recorder);
+    /** @param recorder gets each result, and returns it */
+    Result run(
+            TrialRequest request,
+            List<Disturbance> disturbances,
+            RunningCluster cluster,
+            UnaryOperator<JobTried> recorder);
 }

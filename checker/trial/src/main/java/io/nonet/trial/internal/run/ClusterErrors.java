@@ -1,12 +1,12 @@
 package io.nonet.trial.internal.run;
 
-import io.nonet.cluster.internal.running.ClusterClients;
-import io.nonet.junit.internal.FailureWords;
-import io.nonet.jobs.internal.parse.JobRefusal;
 import static java.util.Objects.requireNonNullElse;
 
 import io.nonet.client.ClientException;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.running.ClusterClients;
+import io.nonet.jobs.internal.parse.JobRefusal;
+import io.nonet.junit.internal.FailureWords;
 import io.nonet.observe.Judged;
 import io.nonet.observe.Verdict;
 import io.nonet.scenarios.workload.JobFileException;
@@ -28,11 +28,12 @@ final class ClusterErrors {
     final List<String> missingServices = new ArrayList<>();
 
     private final Cluster cluster;
-private final ClusterClients clients;
+    private final ClusterClients clients;
     private final long began;
 
     ClusterErrors(Cluster cluster, ClusterClients clients) {
-        this.cluster = cluster; this.clients = clients;
+        this.cluster = cluster;
+        this.clients = clients;
         this.began = cluster.timeline().nanos();
     }
 
@@ -43,8 +44,7 @@ private final ClusterClients clients;
 
     /** The job's own failures are findings. So an exception is the fault of the cluster, of Nonet, or of the user's input. */
     Ending notTheJobsFault(Throwable e) {
-        Optional<String> incomplete =
-                clients.incompleteAnswerSince(began).map(FailureWords::reason);
+        Optional<String> incomplete = clients.incompleteAnswerSince(began).map(FailureWords::reason);
         if (incomplete.isPresent() && !Thread.currentThread().isInterrupted()) {
             // Whatever else went wrong may follow from it.
             return new Ending(

@@ -1,23 +1,23 @@
 package io.nonet.trial.internal.run;
 
-import io.nonet.scenarios.trial.Disturbance;
-import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.jobs.internal.parse.JobParser;
-import io.nonet.jobs.internal.prepare.JobObstacles;
-import io.nonet.jobs.internal.prepare.JobAdapter;
-import io.nonet.cluster.internal.RepeatedWork;
 import io.nonet.client.nomad.JobSpec;
+import io.nonet.cluster.internal.RepeatedWork;
 import io.nonet.cluster.internal.egress.RefusedCalls;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.jobs.internal.NomadChanges;
+import io.nonet.jobs.internal.parse.JobParser;
+import io.nonet.jobs.internal.prepare.AdaptedJob;
+import io.nonet.jobs.internal.prepare.JobAdapter;
+import io.nonet.jobs.internal.prepare.JobObstacles;
+import io.nonet.jobs.internal.prepare.Substitutes;
 import io.nonet.jobs.internal.values.SecretValues;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.NoteType;
 import io.nonet.observe.internal.Notes;
+import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.TrialResult;
-import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.jobs.internal.prepare.Substitutes;
 import io.nonet.topology.internal.LeftOutSettings;
 import io.nonet.trial.internal.disturb.Rehearsal;
 import io.nonet.trial.internal.finding.FindingType;
@@ -66,7 +66,14 @@ final class ClusterTrial {
         this.place = place;
         this.cluster = place.start();
         this.log = new ResultLog(
-                request, queue, place, cluster.topology(), () -> RefusedCalls.read(cluster, cluster.machines()), mayPutOff, recorder, ClusterTrial::runBaseline);
+                request,
+                queue,
+                place,
+                cluster.topology(),
+                () -> RefusedCalls.read(cluster, cluster.machines()),
+                mayPutOff,
+                recorder,
+                ClusterTrial::runBaseline);
         this.errors = new ClusterErrors(cluster, cluster.clients());
         this.load = new JobsUnderLoad(request, queue, place, cluster, log, errors);
     }
@@ -158,7 +165,8 @@ final class ClusterTrial {
                         ? load.run(jobs, probes, this::play)
                         : Optional.empty();
                 ending.filter(end -> end.verdict() == Verdict.FAILED)
-                        .ifPresent(end -> new AppArmorProfiles(cluster, cluster.machines()).requireNoneToBlame(jobs, end.reason()));
+                        .ifPresent(end -> new AppArmorProfiles(cluster, cluster.machines())
+                                .requireNoneToBlame(jobs, end.reason()));
             } catch (RuntimeException | AssertionError e) {
                 ending = Optional.of(errors.notTheJobsFault(e));
             } finally {
@@ -187,7 +195,10 @@ final class ClusterTrial {
         if (request.change().isPresent()) {
             // A rehearsal runs batch jobs itself, and needs one that gets requests.
             return running.get(0).model().isBatch()
-                    ? List.of(JobAdapter.of(KnownGoodJob.anyFor(cluster.topology()), file -> JobParser.of(file).parse(cluster, cluster.directory(), cluster.machines(), cluster.systems())))
+                    ? List.of(JobAdapter.of(
+                            KnownGoodJob.anyFor(cluster.topology()),
+                            file -> JobParser.of(file)
+                                    .parse(cluster, cluster.directory(), cluster.machines(), cluster.systems())))
                     : running;
         }
         List<AdaptedJob> batch =
@@ -205,9 +216,15 @@ final class ClusterTrial {
         return running;
     }
 
-static BaselineTrial.Result runBaseline(TrialRequest request, List<Disturbance> disturbances, RunningCluster cluster, UnaryOperator<JobTried> recorder) {
-ClusterTrial part = new ClusterTrial(request, new DisturbanceQueue(disturbances, List.of()), TrialCluster.of(cluster), false, recorder);
-Optional<Ending> ending = part.run(own -> ParsedJobs.on(own, own.directory(), own.machines(), own.systems(), request));
-return new BaselineTrial.Result(part.results(), ending);
-}
+    static BaselineTrial.Result runBaseline(
+            TrialRequest request,
+            List<Disturbance> disturbances,
+            RunningCluster cluster,
+            UnaryOperator<JobTried> recorder) {
+        ClusterTrial part = new ClusterTrial(
+                request, new DisturbanceQueue(disturbances, List.of()), TrialCluster.of(cluster), false, recorder);
+        Optional<Ending> ending =
+                part.run(own -> ParsedJobs.on(own, own.directory(), own.machines(), own.systems(), request));
+        return new BaselineTrial.Result(part.results(), ending);
+    }
 }

@@ -1,13 +1,12 @@
 package io.nonet.trial.internal.run;
 
-import io.nonet.trial.internal.disturb.NodeNeeds;
-import java.util.Optional;
-import io.nonet.trial.internal.round.DisturbanceEffect;
-import io.nonet.trial.internal.disturb.DisturbanceActions;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.disturb.DisturbanceAction;
+import io.nonet.trial.internal.disturb.DisturbanceActions;
+import io.nonet.trial.internal.disturb.NodeNeeds;
 import io.nonet.trial.internal.disturb.SelectionReason;
+import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Limits;
 import io.nonet.trial.internal.round.Members;
@@ -16,6 +15,7 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -31,9 +31,10 @@ public final class FileChoice {
                     .flatMap(group -> action.selectionReason(group, members).stream())
                     .max(Comparator.comparing(SelectionReason::isDefault)
                             .thenComparing(found -> !found.isForAvailability()))
-                    .filter(any ->
-                            whyPointless(action, topology, groups).isEmpty())
-                    .map(found -> NodeNeeds.lackIn(one, topology).isPresent() ? new SelectionReason(found.reason(), false) : found)
+                    .filter(any -> whyPointless(action, topology, groups).isEmpty())
+                    .map(found -> NodeNeeds.lackIn(one, topology).isPresent()
+                            ? new SelectionReason(found.reason(), false)
+                            : found)
                     .ifPresent(found -> selectionReasons.put(one, found));
         }
     }

@@ -1,10 +1,10 @@
 package io.nonet.trial.internal.run;
 
-import io.nonet.cluster.internal.running.AgentSystems;
-import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
+import io.nonet.cluster.internal.Machines;
+import io.nonet.cluster.internal.running.AgentSystems;
 import io.nonet.jobs.internal.model.Origin;
 import io.nonet.jobs.internal.relay.Relay;
 import io.nonet.observe.Diagnosis.Problem;
@@ -41,7 +41,7 @@ final class JobStart implements AutoCloseable {
     private static final Duration SLOW = Duration.ofSeconds(20);
 
     private final Cluster cluster;
-private final Machines machines;
+    private final Machines machines;
     private final TrialJobs jobs;
     private final TrialCluster place;
     private final Starts starts;
@@ -77,7 +77,8 @@ private final Machines machines;
         this.place = place;
         this.starts = starts;
         this.inquiry = new StartInquiry(cluster, machines, jobs, place, starts);
-        this.cluster = cluster; this.machines = machines;
+        this.cluster = cluster;
+        this.machines = machines;
         this.jobs = jobs;
         this.timeline = cluster.timeline();
         this.begin = timeline.nanos();
@@ -90,9 +91,16 @@ private final Machines machines;
 
     /** Empty once all jobs are healthy. */
     static Optional<Failure> run(
-            Cluster cluster, Machines machines, AgentSystems systems, TrialJobs jobs, List<ServiceProbe> probes, TrialCluster place, Starts starts) {
+            Cluster cluster,
+            Machines machines,
+            AgentSystems systems,
+            TrialJobs jobs,
+            List<ServiceProbe> probes,
+            TrialCluster place,
+            Starts starts) {
         try (JobStart start = new JobStart(cluster, machines, jobs, place, starts);
-                ClusterWatch watch = new ClusterWatch(cluster, machines, systems, jobs.timers, node -> false, start::work, () -> 0)) {
+                ClusterWatch watch = new ClusterWatch(
+                        cluster, machines, systems, jobs.timers, node -> false, start::work, () -> 0)) {
             Optional<Failure> failure = start.await(probes, watch);
             if (failure.isEmpty()) {
                 starts.succeeded();

@@ -1,11 +1,11 @@
 package io.nonet.trial.internal.run;
 
 import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.jobs.internal.steps.Heartbeats;
 import io.nonet.junit.Story;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.NoteType;
 import io.nonet.observe.internal.Notes;
-import io.nonet.jobs.internal.steps.Heartbeats;
 import io.nonet.trial.internal.disturb.Setup;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.jobs.TrialJobs;
@@ -78,7 +78,8 @@ final class JobsUnderLoad {
         }
         List<ServiceProbe> probes = chosen;
         if (new Mesh(cluster, cluster.machines(), jobs).isUsed()) {
-            Clients clients = new Clients(cluster, cluster.provisioner(), cluster.directory(), cluster.machines(), jobs, Map.of());
+            Clients clients = new Clients(
+                    cluster, cluster.provisioner(), cluster.directory(), cluster.machines(), jobs, Map.of());
             try {
                 probes = clients.awaitMesh(chosen, waits, request.limits().requestTimeout());
             } finally {
@@ -98,7 +99,8 @@ final class JobsUnderLoad {
             return tooShort;
         }
         Map<String, Long> disturbed = new ConcurrentHashMap<>();
-        Clients clients = new Clients(cluster, cluster.provisioner(), cluster.directory(), cluster.machines(), jobs, disturbed);
+        Clients clients =
+                new Clients(cluster, cluster.provisioner(), cluster.directory(), cluster.machines(), jobs, disturbed);
         try {
 
             Disks disks = new Disks(cluster, cluster.machines(), jobs, !jobs.areBatchJobs());
@@ -153,26 +155,27 @@ final class JobsUnderLoad {
     }
 
     private Optional<Ending> start(TrialJobs jobs, List<ServiceProbe> probes) {
-        return JobStart.run(cluster, cluster.machines(), cluster.systems(), jobs, probes, place, queue.starts).map(seen -> {
-            OperatingSystemMXBean host = ManagementFactory.getOperatingSystemMXBean();
-            JobStart.Failure failure = log.mayPutOff
-                    ? seen.besideOtherClusters(host.getSystemLoadAverage() / host.getAvailableProcessors())
-                    : seen;
-            hadTrouble = failure.excuse().isPresent();
-            String reason = failure.excuse()
-                    .map(words -> Findings.excuse(words, failure.problem()))
-                    .orElse(failure.problem());
-            List<String> denied = new Mesh(cluster, cluster.machines(), jobs).denied();
-            denied.forEach(text -> Notes.incident(cluster.timeline(), text));
-            String whole = errors.withMissingServices(reason)
-                    + denied.stream().map("\n"::concat).collect(Collectors.joining());
-            if (hadTrouble) {
-                return new Ending(Verdict.INCONCLUSIVE, whole);
-            }
-            return errors.missingServices.isEmpty()
-                    ? new Ending(Verdict.FAILED, whole, FindingType.NOT_STARTED, failure.problems())
-                    : new Ending(Verdict.INCONCLUSIVE, whole, FindingType.MISSING_SERVICE);
-        });
+        return JobStart.run(cluster, cluster.machines(), cluster.systems(), jobs, probes, place, queue.starts)
+                .map(seen -> {
+                    OperatingSystemMXBean host = ManagementFactory.getOperatingSystemMXBean();
+                    JobStart.Failure failure = log.mayPutOff
+                            ? seen.besideOtherClusters(host.getSystemLoadAverage() / host.getAvailableProcessors())
+                            : seen;
+                    hadTrouble = failure.excuse().isPresent();
+                    String reason = failure.excuse()
+                            .map(words -> Findings.excuse(words, failure.problem()))
+                            .orElse(failure.problem());
+                    List<String> denied = new Mesh(cluster, cluster.machines(), jobs).denied();
+                    denied.forEach(text -> Notes.incident(cluster.timeline(), text));
+                    String whole = errors.withMissingServices(reason)
+                            + denied.stream().map("\n"::concat).collect(Collectors.joining());
+                    if (hadTrouble) {
+                        return new Ending(Verdict.INCONCLUSIVE, whole);
+                    }
+                    return errors.missingServices.isEmpty()
+                            ? new Ending(Verdict.FAILED, whole, FindingType.NOT_STARTED, failure.problems())
+                            : new Ending(Verdict.INCONCLUSIVE, whole, FindingType.MISSING_SERVICE);
+                });
     }
 
     /**

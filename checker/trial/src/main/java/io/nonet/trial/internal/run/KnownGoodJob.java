@@ -1,19 +1,19 @@
 package io.nonet.trial.internal.run;
 
-import io.nonet.cluster.internal.Machines;
 import io.nonet.chaos.internal.ProgramImage;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.Origin;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
+import io.nonet.jobs.internal.parse.ShippedJobFiles;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.JobNeeds;
 import io.nonet.scenarios.workload.VaultNeeds;
-import io.nonet.jobs.internal.parse.ShippedJobFiles;
 import io.nonet.topology.Driver;
 import io.nonet.topology.Topology;
 import io.nonet.topology.versions.internal.VersionFacts;

@@ -1,17 +1,17 @@
 package io.nonet.trial.internal.run;
 
-import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.junit.internal.FailureWords;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobPlan;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.jobs.internal.KeptData;
+import io.nonet.jobs.internal.prepare.AdaptedJob;
+import io.nonet.junit.internal.FailureWords;
 import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.RunFolder;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.NoteType;
 import io.nonet.observe.internal.Notes;
-import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.jobs.TrialJob;

@@ -1,21 +1,21 @@
 package io.nonet.trial.internal.run;
 
-import io.nonet.cluster.internal.running.AgentSystems;
-import io.nonet.cluster.internal.Machines;
-import io.nonet.cluster.internal.ClusterDirectory;
-import io.nonet.jobs.internal.parse.JobParser;
-import io.nonet.jobs.internal.prepare.JobObstacles;
-import io.nonet.jobs.internal.prepare.JobAdapter;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.Machines;
+import io.nonet.cluster.internal.running.AgentSystems;
+import io.nonet.jobs.internal.parse.JobParser;
+import io.nonet.jobs.internal.parse.JobSource;
+import io.nonet.jobs.internal.prepare.AdaptedJob;
+import io.nonet.jobs.internal.prepare.JobAdapter;
+import io.nonet.jobs.internal.prepare.JobObstacles;
+import io.nonet.jobs.internal.prepare.Substitutes;
 import io.nonet.junit.Story;
 import io.nonet.observe.Finding;
 import io.nonet.observe.Verdict;
 import io.nonet.scenarios.trial.TrialResult;
-import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.jobs.internal.parse.JobSource;
-import io.nonet.jobs.internal.prepare.Substitutes;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.Findings;
@@ -41,11 +41,19 @@ public record ParsedJobs(List<AdaptedJob> jobs, List<AdaptedJob> old) {
      *
      * @throws JobFileException if a file is wrong
      */
-    public static ParsedJobs on(Cluster cluster, ClusterDirectory directory, Machines machines, AgentSystems systems, TrialRequest request) {
+    public static ParsedJobs on(
+            Cluster cluster,
+            ClusterDirectory directory,
+            Machines machines,
+            AgentSystems systems,
+            TrialRequest request) {
         Story story = new Story(cluster.timeline());
         Function<JobFile, AdaptedJob> parser = file -> story.step(
                 "read job file " + file.name(),
-                () -> JobAdapter.of(file, cluster.topology(), one -> JobParser.of(one).parse(cluster, directory, machines, systems)));
+                () -> JobAdapter.of(
+                        file,
+                        cluster.topology(),
+                        one -> JobParser.of(one).parse(cluster, directory, machines, systems)));
         return of(
                 request,
                 files -> SharedVariables.declare(files).stream().map(parser).toList());
@@ -56,7 +64,8 @@ public record ParsedJobs(List<AdaptedJob> jobs, List<AdaptedJob> old) {
         List<AdaptedJob> jobs = parser.apply(request.files());
         request.requireCachesIn(jobs);
         List<JobFile> old = request.oldFiles().stream()
-                .map(file -> JobSource.of(file).withReading(JobSource.of(file).reading().asOldVersion()))
+                .map(file -> JobSource.of(file)
+                        .withReading(JobSource.of(file).reading().asOldVersion()))
                 .toList();
         if (old.isEmpty()) {
             return new ParsedJobs(jobs, List.of());
@@ -97,17 +106,16 @@ public record ParsedJobs(List<AdaptedJob> jobs, List<AdaptedJob> old) {
         return Stream.concat(jobs.stream(), old.stream()).toList();
     }
 
-
     /** Returns a copy with the disturbances that its jobs make relevant in this cluster. */
     public static TrialRequest forJobs(TrialRequest request, ParsedJobs parsed, Topology topology) {
         return request.with(
                 request.files(),
-                request.selection().forJobs(
-                        parsed.running(request.onlyStarts()).stream()
-                                .map(AdaptedJob::model)
-                                .toList(),
-                        topology,
-                        request.limits()));
+                request.selection()
+                        .forJobs(
+                                parsed.running(request.onlyStarts()).stream()
+                                        .map(AdaptedJob::model)
+                                        .toList(),
+                                topology,
+                                request.limits()));
     }
-
 }

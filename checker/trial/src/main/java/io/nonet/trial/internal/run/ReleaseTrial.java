@@ -1,9 +1,9 @@
 package io.nonet.trial.internal.run;
 
 import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.junit.internal.FailureWords;
 import io.nonet.observe.internal.Notes;
-import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.trial.internal.jobs.AppArmorProfiles;
 import io.nonet.trial.internal.jobs.InconclusiveException;

@@ -1,19 +1,19 @@
 package io.nonet.trial.internal.run;
 
-import io.nonet.trial.internal.facts.ToleranceWords;
-import io.nonet.trial.internal.disturb.DisturbanceActions;
-import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.cluster.internal.egress.RefusedCalls;
 import io.nonet.junit.Story;
+import io.nonet.observe.Finding;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Details;
-import io.nonet.observe.Finding;
 import io.nonet.observe.Observation.RunStarted;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.Notes;
 import io.nonet.scenarios.trial.Disturbance;
-import io.nonet.topology.versions.internal.Release;
+import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.topology.Topology;
+import io.nonet.topology.versions.internal.Release;
+import io.nonet.trial.internal.disturb.DisturbanceActions;
+import io.nonet.trial.internal.facts.ToleranceWords;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.jobs.TrialJobs;
@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 /** Records the results of the disturbances on one cluster. On a version that was never tested, failures first wait for their {@link BaselineRun}. */
 final class ResultLog {
     private final TrialRequest request;
-private final BaselineTrial baseline;
+    private final BaselineTrial baseline;
     private final DisturbanceQueue queue;
     private final TrialCluster place;
     private final String shape;
@@ -55,8 +55,9 @@ private final BaselineTrial baseline;
             Topology topology,
             Supplier<RefusedCalls> refusedCalls,
             boolean mayPutOff,
-            UnaryOperator<JobTried> recorder, BaselineTrial baseline) {
-this.baseline = baseline;
+            UnaryOperator<JobTried> recorder,
+            BaselineTrial baseline) {
+        this.baseline = baseline;
         this.refused = new RefusedCallWatch(topology, place.timeline(), refusedCalls);
         this.request = request;
         this.queue = queue;
@@ -172,7 +173,10 @@ this.baseline = baseline;
                     + "Then the round broke off: " + ending.reason();
             verdicts.add(result(job, round.get(0), own.isEmpty() ? ending : new Ending(Verdict.FAILED, reason), own));
         }
-        add(round, verdicts, any -> ToleranceWords.words(DisturbanceActions.of(round).impact(), request.limits(), List.of()));
+        add(
+                round,
+                verdicts,
+                any -> ToleranceWords.words(DisturbanceActions.of(round).impact(), request.limits(), List.of()));
     }
 
     /** Takes the ending of a round that has shown nothing about the jobs. */
@@ -183,7 +187,8 @@ this.baseline = baseline;
             add(
                     List.of(disturbance),
                     forAll(jobs, disturbance, ending, List.of()),
-                    any -> ToleranceWords.words(DisturbanceActions.of(disturbance).impact(), request.limits(), List.of()));
+                    any -> ToleranceWords.words(
+                            DisturbanceActions.of(disturbance).impact(), request.limits(), List.of()));
         }
     }
 
@@ -280,7 +285,8 @@ this.baseline = baseline;
                 untested.get(),
                 didNotStart ? List.of(Disturbance.KILLED_TASK) : suspects(),
                 request.seed(),
-                request.limits().hold(), baseline);
+                request.limits().hold(),
+                baseline);
         publishSuspected(control);
         return didNotStart ? ending.map(control::judge) : ending;
     }

@@ -1,9 +1,9 @@
 package io.nonet.trial.internal.run;
 
-import io.nonet.cluster.internal.running.AgentSystems;
-import io.nonet.cluster.internal.Machines;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.Machines;
+import io.nonet.cluster.internal.running.AgentSystems;
 import io.nonet.observe.Observation;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.JobCheck.Moment;
@@ -67,8 +67,8 @@ final class Round {
     private final DisturbanceAction action;
     private final Impact impact;
     private final Cluster cluster;
-private final Machines machines;
-private final AgentSystems systems;
+    private final Machines machines;
+    private final AgentSystems systems;
     private final TrialJobs jobs;
     private final CheckRuns check;
     private final Random random;
@@ -84,7 +84,9 @@ private final AgentSystems systems;
         this.label = label(disturbances);
         this.action = action;
         this.impact = action.impact();
-        this.cluster = setup.cluster(); this.machines = setup.cluster().machines(); this.systems = setup.cluster().systems();
+        this.cluster = setup.cluster();
+        this.machines = setup.cluster().machines();
+        this.systems = setup.cluster().systems();
         this.jobs = setup.jobs();
         this.random = random;
         this.check = new CheckRuns(
@@ -146,7 +148,13 @@ private final AgentSystems systems;
         RoundContext context = new RoundContext(setup, check, random, toUndo, repairs);
         try (check;
                 ClusterWatch clusterWatch = new ClusterWatch(
-                        cluster, machines, systems, jobs.timers, setup.disturbed()::containsKey, setup.clients()::control, relayFailures);
+                        cluster,
+                        machines,
+                        systems,
+                        jobs.timers,
+                        setup.disturbed()::containsKey,
+                        setup.clients()::control,
+                        relayFailures);
                 JobWatch watch = new JobWatch(cluster, machines, jobs);
                 LaunchWatch launches = new LaunchWatch(jobs)) {
             disturb(context, watch, disks);

@@ -1,22 +1,22 @@
 package io.nonet.trial.internal.run;
 
-import io.nonet.trial.internal.disturb.RehearsalRounds;
-import io.nonet.trial.internal.disturb.DisturbanceActions;
-import io.nonet.cluster.internal.running.Readiness;
-import io.nonet.cluster.internal.running.AgentSystems;
-import io.nonet.cluster.internal.Machines;
-import io.nonet.junit.internal.FailureWords;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.Machines;
+import io.nonet.cluster.internal.running.AgentSystems;
+import io.nonet.cluster.internal.running.Readiness;
 import io.nonet.junit.Story;
-import io.nonet.observe.Observation.JobTried;
+import io.nonet.junit.internal.FailureWords;
 import io.nonet.observe.Finding;
+import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.Notes;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.trial.internal.disturb.DisturbanceAction;
+import io.nonet.trial.internal.disturb.DisturbanceActions;
 import io.nonet.trial.internal.disturb.Rehearsal;
+import io.nonet.trial.internal.disturb.RehearsalRounds;
 import io.nonet.trial.internal.disturb.Setup;
 import io.nonet.trial.internal.disturb.ShortTimers;
 import io.nonet.trial.internal.disturb.VersionSwitch;
@@ -56,9 +56,9 @@ final class Rounds {
     private final ResultLog log;
     private final ClusterErrors errors;
     private final Cluster cluster;
-private final Machines machines;
-private final AgentSystems systems;
-private final Readiness readiness;
+    private final Machines machines;
+    private final AgentSystems systems;
+    private final Readiness readiness;
     private final TrialJobs jobs;
     private final Story story;
     private boolean hasDisturbed;
@@ -72,7 +72,10 @@ private final Readiness readiness;
         this.place = place;
         this.log = log;
         this.errors = errors;
-        this.cluster = setup.cluster(); this.machines = setup.cluster().machines(); this.systems = setup.cluster().systems(); this.readiness = setup.cluster().readiness();
+        this.cluster = setup.cluster();
+        this.machines = setup.cluster().machines();
+        this.systems = setup.cluster().systems();
+        this.readiness = setup.cluster().readiness();
         this.jobs = setup.jobs();
         this.story = new Story(cluster.timeline());
     }
@@ -136,8 +139,8 @@ private final Readiness readiness;
                         .map(words -> new Ending(Verdict.FAILED, words, FindingType.UNSAFE_CHANGE))
                         .orElse(ending));
         Selection.OF_CHANGE.forEach(queue::take);
-        Optional<Played> before =
-                prepare(change, RehearsalRounds.withoutChange(rehearsal), inVain).flatMap(round -> play(round, inVain));
+        Optional<Played> before = prepare(change, RehearsalRounds.withoutChange(rehearsal), inVain)
+                .flatMap(round -> play(round, inVain));
         if (before.filter(own -> !Recovery.areServing(own.record())).isPresent()) {
             inVain.accept(new Ending(
                     Verdict.INCONCLUSIVE,
@@ -228,9 +231,7 @@ private final Readiness readiness;
                 .map(Ending::reason)
                 .findFirst()
                 .or(() -> played.map(Played::verdicts).flatMap(ResultLog::reasonToRepeat));
-        if (spoilt.isPresent()
-                && repeats > 0
-                && machines.totalTimeStalled().compareTo(stalled) > 0) {
+        if (spoilt.isPresent() && repeats > 0 && machines.totalTimeStalled().compareTo(stalled) > 0) {
             log.keepAttempt(disturbance, spoilt.get());
             String why = "since this host's connection to the cluster was interrupted";
             story.step("repeat " + disturbance.label() + ", " + why, () -> {});

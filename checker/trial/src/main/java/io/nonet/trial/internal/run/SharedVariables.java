@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.run;
 
-import io.nonet.jobs.internal.parse.JobSource;
 import io.nonet.jobs.internal.outline.HclOutline;
+import io.nonet.jobs.internal.parse.JobSource;
 import io.nonet.scenarios.workload.JobFile;
 import java.util.List;
 import java.util.Set;

@@ -1,6 +1,5 @@
 package io.nonet.trial.internal.run;
 
-import io.nonet.trial.internal.disturb.DisturbanceActions;
 import io.nonet.docker.internal.EngineCapacity;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.ResourcesBlock;
@@ -10,6 +9,7 @@ import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.disturb.AgentLoss;
+import io.nonet.trial.internal.disturb.DisturbanceActions;
 import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;

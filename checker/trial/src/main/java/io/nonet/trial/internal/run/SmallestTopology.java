@@ -1,9 +1,7 @@
 package io.nonet.trial.internal.run;
 
-import io.nonet.trial.internal.disturb.NodeNeeds;
-import io.nonet.trial.internal.disturb.DisturbanceActions;
-import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.client.nomad.JobSpec;
+import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.topology.Driver;
@@ -11,6 +9,8 @@ import io.nonet.topology.NodeGroup;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.disturb.DisturbanceAction;
+import io.nonet.trial.internal.disturb.DisturbanceActions;
+import io.nonet.trial.internal.disturb.NodeNeeds;
 import io.nonet.trial.internal.round.Phrases;
 import java.util.EnumSet;
 import java.util.List;

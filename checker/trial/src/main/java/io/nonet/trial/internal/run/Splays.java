@@ -1,9 +1,9 @@
 package io.nonet.trial.internal.run;
 
-import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobEditor;
+import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.jobs.internal.model.TemplateBlock;
 import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.jobs.internal.prepare.Substitutes;

@@ -1,8 +1,8 @@
 package io.nonet.trial.internal.run;
 
-import io.nonet.cluster.internal.Machines;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.observe.Diagnosis;
 import io.nonet.observe.Diagnosis.Problem;

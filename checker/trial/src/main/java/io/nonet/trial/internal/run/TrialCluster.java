@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.run;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Timeline;

@@ -1,8 +1,8 @@
 package io.nonet.trial.internal.run;
 
-import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.internal.KnownDifference;
+import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.refusals.Refusals;
 import io.nonet.observe.Observation.JobTried;

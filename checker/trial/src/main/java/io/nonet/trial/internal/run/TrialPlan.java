@@ -1,10 +1,10 @@
 package io.nonet.trial.internal.run;
 
-import io.nonet.trial.internal.disturb.NodeNeeds;
-import io.nonet.trial.internal.disturb.DisturbanceActions;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.disturb.DisturbanceAction;
+import io.nonet.trial.internal.disturb.DisturbanceActions;
+import io.nonet.trial.internal.disturb.NodeNeeds;
 import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Group;
 import java.util.ArrayList;

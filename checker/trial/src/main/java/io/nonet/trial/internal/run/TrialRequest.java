@@ -2,16 +2,16 @@ package io.nonet.trial.internal.run;
 
 import io.nonet.jobs.internal.image.TaskImages;
 import io.nonet.jobs.internal.model.ServiceBlock;
+import io.nonet.jobs.internal.parse.GivenValues;
+import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.jobs.internal.values.Hidden;
 import io.nonet.observe.Redaction;
 import io.nonet.scenarios.trial.Balancer;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.JobCheck;
 import io.nonet.scenarios.trial.ServiceRequest;
-import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.jobs.internal.parse.GivenValues;
 import io.nonet.trial.internal.change.PlannedChange;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Limits;

@@ -1,15 +1,16 @@
 package io.nonet.trial.internal.run;
 
-import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.junit.internal.FailureWords;
 import io.nonet.client.ClientException;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NotReadyException;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.jobs.internal.prepare.Substitutes;
+import io.nonet.junit.internal.FailureWords;
+import io.nonet.observe.Finding;
 import io.nonet.observe.Observation.Check;
 import io.nonet.observe.Observation.Diagnosed;
 import io.nonet.observe.Observation.JobTried;
-import io.nonet.observe.Finding;
 import io.nonet.observe.Observation.RoundRecorded;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.Verdict;
@@ -18,7 +19,6 @@ import io.nonet.observe.internal.Notes;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.jobs.internal.prepare.Substitutes;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.jobs.InconclusiveException;
 import io.nonet.trial.internal.jobs.Waits;
@@ -81,7 +81,8 @@ public final class TrialRun {
      *
      * @param parser gives the jobs on a cluster
      */
-    public static TrialResult run(TrialRequest request, Function<RunningCluster, ParsedJobs> parser, List<Cluster> clusters) {
+    public static TrialResult run(
+            TrialRequest request, Function<RunningCluster, ParsedJobs> parser, List<Cluster> clusters) {
         TrialRun run = new TrialRun(choosing(request, parser, clusters.get(0)), parser, List.of());
         List<Part> parts = run.runAll(clusters.stream().map(TrialCluster::of).toList(), false);
         return run.result(parts, parts);
@@ -145,7 +146,8 @@ public final class TrialRun {
     }
 
     /** What keeps the jobs from being read here does so again in the trial, which tells it. */
-    private static TrialRequest choosing(TrialRequest request, Function<RunningCluster, ParsedJobs> parser, Cluster cluster) {
+    private static TrialRequest choosing(
+            TrialRequest request, Function<RunningCluster, ParsedJobs> parser, Cluster cluster) {
         if (!request.selection().followsFiles()) {
             return request;
         }

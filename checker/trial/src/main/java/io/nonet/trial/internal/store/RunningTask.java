@@ -1,12 +1,12 @@
 package io.nonet.trial.internal.store;
 
-import io.nonet.cluster.internal.Machines;
 import static io.nonet.client.internal.JsonNodes.valuesOf;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.jobs.internal.health.TaskProcesses;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
@@ -110,7 +110,8 @@ public final class RunningTask {
             Map<String, String> rendered = new HashMap<>();
             block.templates().stream()
                     .filter(TemplateBlock::isEnvironment)
-                    .flatMap(template -> files.apply(TaskVariables.interpolated(template.destination(), variables)).stream())
+                    .flatMap(template ->
+                            files.apply(TaskVariables.interpolated(template.destination(), variables)).stream())
                     .forEach(text -> rendered.putAll(TaskVariables.variables(text)));
             rendered.forEach(variables::putIfAbsent);
             block.environment()

@@ -1,18 +1,18 @@
 package io.nonet.trial.internal.store;
 
-import java.util.List;
 import java.util.ArrayList;
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
-import java.util.Map;
 import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
 /** Reads and fills in the variables of a task's environment. */
 final class TaskVariables {
     private static final Pattern INTERPOLATION = Pattern.compile("\\$\\{([\\w.-]+)}");
 
     private static final Pattern ASSIGNMENT =
             Pattern.compile("\\s*(?:export\\s+)?([\\w.]+)\\s*=\\s*(.*)", Pattern.DOTALL);
-
 
     private TaskVariables() {}
 

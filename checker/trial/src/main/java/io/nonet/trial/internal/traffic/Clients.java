@@ -1,17 +1,17 @@
 package io.nonet.trial.internal.traffic;
 
-import io.nonet.jobs.internal.relay.Target;
-import io.nonet.jobs.internal.relay.Forwarder;
-import io.nonet.cluster.internal.Machines;
-import io.nonet.cluster.internal.ClusterDirectory;
-import io.nonet.cluster.internal.Provisioner;
-import io.nonet.jobs.internal.running.TrafficSender;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.Machines;
+import io.nonet.cluster.internal.Provisioner;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.relay.Dialer;
+import io.nonet.jobs.internal.relay.Forwarder;
 import io.nonet.jobs.internal.relay.Relay;
+import io.nonet.jobs.internal.relay.Target;
+import io.nonet.jobs.internal.running.TrafficSender;
 import io.nonet.junit.Story;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.internal.NoteType;
@@ -86,9 +86,9 @@ public final class Clients implements AutoCloseable {
             "The service that is called needs a sidecar or a terminating gateway. A sidecar passes calls to 127.0.0.1 at its service's port, or at local_service_port: check that the task listens there. A label with \"to\" stands for the port outside.";
 
     private final Cluster cluster;
-private final Provisioner provisioner;
-private final ClusterDirectory directory;
-private final Machines machines;
+    private final Provisioner provisioner;
+    private final ClusterDirectory directory;
+    private final Machines machines;
     private final TrialJobs jobs;
     private final Targets targets;
     private final Stores stores;
@@ -115,13 +115,25 @@ private final Machines machines;
     private volatile boolean isGraceful;
 
     /** @param disturbed the nodes that the current disturbance aims at, each with the moment of its latest hit */
-    public Clients(Cluster cluster, Provisioner provisioner, ClusterDirectory directory, Machines machines, TrialJobs jobs, Map<String, Long> disturbed) {
-        this.cluster = cluster; this.provisioner = provisioner; this.directory = directory; this.machines = machines;
+    public Clients(
+            Cluster cluster,
+            Provisioner provisioner,
+            ClusterDirectory directory,
+            Machines machines,
+            TrialJobs jobs,
+            Map<String, Long> disturbed) {
+        this.cluster = cluster;
+        this.provisioner = provisioner;
+        this.directory = directory;
+        this.machines = machines;
         this.jobs = jobs;
         this.mesh = new Mesh(cluster, machines, jobs);
         this.targets = new Targets(cluster, machines, jobs, disturbed, closers::push);
         this.relay = new Story(cluster.timeline())
-                .await("wait until Nonet can reach the cluster's network", Polling.SOON, () -> Relay.start(cluster, machines));
+                .await(
+                        "wait until Nonet can reach the cluster's network",
+                        Polling.SOON,
+                        () -> Relay.start(cluster, machines));
         closers.push(relay::close);
         this.stores = new Stores(cluster, machines, jobs, targets, this::dialer);
         closers.push(stores::close);
@@ -405,7 +417,9 @@ private final Machines machines;
                 .map(job -> job.spec().namespace())
                 .collect(Collectors.toSet());
         EdgeBalancer edge = new Story(cluster.timeline())
-                .step("start " + balancer.label(), () -> new EdgeBalancer(cluster, provisioner, directory, machines, balancer, tags, namespaces));
+                .step(
+                        "start " + balancer.label(),
+                        () -> new EdgeBalancer(cluster, provisioner, directory, machines, balancer, tags, namespaces));
         closers.push(edge::close);
         this.edge = Optional.of(edge);
         Map<ServiceProbe, ServiceProbe> routed = new LinkedHashMap<>();

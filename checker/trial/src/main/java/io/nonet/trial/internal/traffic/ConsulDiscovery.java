@@ -1,11 +1,11 @@
 package io.nonet.trial.internal.traffic;
 
-import io.nonet.cluster.internal.Machines;
 import io.nonet.client.ClientException;
 import io.nonet.client.consul.HealthCheck;
 import io.nonet.client.consul.ServiceInstance;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.MachineException;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.jobs.internal.discovery.Instance;
 import io.nonet.jobs.internal.running.Instances;
 import io.nonet.topology.internal.ConsulNames;
@@ -23,7 +23,8 @@ final class ConsulDiscovery implements Discovery {
     private final Instances instances;
 
     ConsulDiscovery(Cluster cluster, Machines machines, String service, Map<String, Long> disturbed) {
-        this.instances = Instances.follow(cluster.consul(), service, health(cluster, machines, disturbed), cluster.timeline());
+        this.instances =
+                Instances.follow(cluster.consul(), service, health(cluster, machines, disturbed), cluster.timeline());
     }
 
     /**
@@ -53,7 +54,8 @@ final class ConsulDiscovery implements Discovery {
                     .anyMatch(check -> !check.isPassing() && check.serviceId().isEmpty())) {
                 awayAfterHit.put(node, hit);
             }
-            return instance.isPassing() && (!hit.equals(awayAfterHit.get(node)) || passesAtItsAgent(cluster, machines, instance));
+            return instance.isPassing()
+                    && (!hit.equals(awayAfterHit.get(node)) || passesAtItsAgent(cluster, machines, instance));
         };
     }
 

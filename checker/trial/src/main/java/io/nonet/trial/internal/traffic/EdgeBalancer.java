@@ -1,9 +1,5 @@
 package io.nonet.trial.internal.traffic;
 
-import io.nonet.jobs.internal.relay.Target;
-import io.nonet.cluster.internal.Machines;
-import io.nonet.cluster.internal.ClusterDirectory;
-import io.nonet.cluster.internal.Provisioner;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -13,9 +9,13 @@ import io.nonet.client.internal.Json;
 import io.nonet.client.nomad.Namespaces;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Access;
+import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.Machines;
+import io.nonet.cluster.internal.Provisioner;
 import io.nonet.docker.internal.DockerProvisioner;
 import io.nonet.docker.internal.SideContainer;
 import io.nonet.image.internal.ImageRecipe;
+import io.nonet.jobs.internal.relay.Target;
 import io.nonet.jobs.internal.values.Hidden;
 import io.nonet.junit.Story;
 import io.nonet.observe.Observation.LogLine;
@@ -55,7 +55,7 @@ public final class EdgeBalancer implements AutoCloseable {
     private static final String STAND_INS = "nonet-middlewares";
 
     private final Cluster cluster;
-private final Machines machines;
+    private final Machines machines;
     private final Balancer balancer;
     private final Map<ServiceProbe, List<String>> tags;
     private final List<String> entryPoints;
@@ -64,8 +64,16 @@ private final Machines machines;
     private boolean hasStandIns;
 
     /** @param tags of each probe's service, as they are registered */
-    EdgeBalancer(Cluster cluster, Provisioner provisioner, ClusterDirectory directory, Machines machines, Balancer balancer, Map<ServiceProbe, List<String>> tags, Set<String> namespaces) {
-        this.cluster = cluster; this.machines = machines;
+    EdgeBalancer(
+            Cluster cluster,
+            Provisioner provisioner,
+            ClusterDirectory directory,
+            Machines machines,
+            Balancer balancer,
+            Map<ServiceProbe, List<String>> tags,
+            Set<String> namespaces) {
+        this.cluster = cluster;
+        this.machines = machines;
         this.balancer = balancer;
         this.tags = tags;
         this.story = new Story(cluster.timeline());
@@ -89,7 +97,9 @@ private final Machines machines;
                                 file("others.yaml", standIns(!namespaces.isEmpty())))
                         : List.of(file("fabio.properties", fabio())));
         this.container = SideContainer.startConfined(
-                cluster, provisioner, machines,
+                cluster,
+                provisioner,
+                machines,
                 "edge",
                 isTraefik
                         ? Optional.of(DockerProvisioner.connect()
@@ -289,8 +299,7 @@ private final Machines machines;
             cluster.topology()
                     .nodes(agent.servers())
                     .forEach(server -> text.append("  server %s %s:%d\n"
-                            .formatted(
-                                    server.name(), machines.of(server).address(), port(agent))));
+                            .formatted(server.name(), machines.of(server).address(), port(agent))));
         }
         return text.toString();
     }

@@ -1,11 +1,11 @@
 package io.nonet.trial.internal.traffic;
 
-import io.nonet.jobs.internal.relay.Target;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.nonet.client.consul.Session;
+import io.nonet.jobs.internal.relay.Target;
 import io.nonet.scenarios.trial.ServiceRequest;
 import io.nonet.trial.internal.round.RecordRequests;
 import io.nonet.trial.internal.round.ServiceProbe.Call;

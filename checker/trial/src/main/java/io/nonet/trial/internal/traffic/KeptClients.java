@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.traffic;
 
-import io.nonet.jobs.internal.relay.Target;
 import io.nonet.cluster.internal.RepeatedWork;
+import io.nonet.jobs.internal.relay.Target;
 import io.nonet.trial.internal.round.KeptConnection;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.traffic;
 
-import io.nonet.cluster.internal.Machines;
 import io.nonet.client.nomad.Allocation;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.jobs.internal.model.PortBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.scenarios.workload.RunningJob;

@@ -1,12 +1,12 @@
 package io.nonet.trial.internal.traffic;
 
-import io.nonet.cluster.internal.Machines;
 import io.nonet.client.MutualTls;
 import io.nonet.client.consul.ConsulConnect;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.jobs.internal.model.ProxyBlock;
 import io.nonet.jobs.internal.model.ProxyBlock.Route;
 import io.nonet.jobs.internal.model.ServiceBlock;
@@ -36,11 +36,12 @@ public final class Mesh {
     private static final String CALL = Resources.text(Mesh.class, "call-upstream.sh");
 
     private final Cluster cluster;
-private final Machines machines;
+    private final Machines machines;
     private final TrialJobs jobs;
 
     public Mesh(Cluster cluster, Machines machines, TrialJobs jobs) {
-        this.cluster = cluster; this.machines = machines;
+        this.cluster = cluster;
+        this.machines = machines;
         this.jobs = jobs;
     }
 

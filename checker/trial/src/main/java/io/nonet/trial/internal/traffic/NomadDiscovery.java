@@ -1,8 +1,8 @@
 package io.nonet.trial.internal.traffic;
 
-import io.nonet.cluster.internal.RepeatedWork;
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.NomadClient;
+import io.nonet.cluster.internal.RepeatedWork;
 import io.nonet.jobs.internal.discovery.Instance;
 import io.nonet.jobs.internal.discovery.NomadService;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.traffic;
 
-import io.nonet.jobs.internal.relay.Target;
 import io.nonet.cluster.internal.RepeatedWork;
+import io.nonet.jobs.internal.relay.Target;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Outcome;
 import io.nonet.observe.Timeline;

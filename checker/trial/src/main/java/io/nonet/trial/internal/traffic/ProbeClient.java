@@ -1,14 +1,14 @@
 package io.nonet.trial.internal.traffic;
 
-import io.nonet.jobs.internal.relay.Target;
-import io.nonet.jobs.internal.relay.DialerSockets;
-import io.nonet.jobs.internal.running.TrafficSender;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNullElse;
 
 import io.nonet.client.internal.OkHttpClients;
 import io.nonet.jobs.internal.relay.Dialer;
+import io.nonet.jobs.internal.relay.DialerSockets;
 import io.nonet.jobs.internal.relay.Relay;
+import io.nonet.jobs.internal.relay.Target;
+import io.nonet.jobs.internal.running.TrafficSender;
 import io.nonet.scenarios.trial.Balancer;
 import io.nonet.scenarios.workload.Answered;
 import io.nonet.trial.internal.round.Requests;

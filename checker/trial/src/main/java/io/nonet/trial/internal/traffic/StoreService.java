@@ -1,10 +1,10 @@
 package io.nonet.trial.internal.traffic;
 
-import io.nonet.jobs.internal.relay.Target;
-import io.nonet.jobs.internal.running.TrafficSender;
 import static java.util.Objects.requireNonNullElse;
 
 import io.nonet.jobs.internal.discovery.Instance;
+import io.nonet.jobs.internal.relay.Target;
+import io.nonet.jobs.internal.running.TrafficSender;
 import io.nonet.observe.Timeline;
 import io.nonet.scenarios.workload.Answered;
 import io.nonet.trial.internal.jobs.Waits;

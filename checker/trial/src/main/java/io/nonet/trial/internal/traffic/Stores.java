@@ -1,16 +1,16 @@
 package io.nonet.trial.internal.traffic;
 
-import io.nonet.jobs.internal.relay.Target;
-import io.nonet.jobs.internal.relay.Forwarder;
-import io.nonet.cluster.internal.Machines;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.MachineException;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.jobs.internal.discovery.Instance;
 import io.nonet.jobs.internal.relay.Dialer;
+import io.nonet.jobs.internal.relay.Forwarder;
+import io.nonet.jobs.internal.relay.Target;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.jobs.Waits;
 import io.nonet.trial.internal.round.Group;
@@ -49,7 +49,7 @@ final class Stores implements AutoCloseable {
     private static final Duration TO_REPLICATE = Duration.ofSeconds(15);
 
     private final Cluster cluster;
-private final Machines machines;
+    private final Machines machines;
     private final TrialJobs jobs;
     private final Targets targets;
     private final Function<ServiceProbe, Dialer> dialers;
@@ -72,8 +72,14 @@ private final Machines machines;
     /** Why the other servers that Nonet knows have none. */
     final Map<ServiceProbe, String> refused = new LinkedHashMap<>();
 
-    Stores(Cluster cluster, Machines machines, TrialJobs jobs, Targets targets, Function<ServiceProbe, Dialer> dialers) {
-        this.cluster = cluster; this.machines = machines;
+    Stores(
+            Cluster cluster,
+            Machines machines,
+            TrialJobs jobs,
+            Targets targets,
+            Function<ServiceProbe, Dialer> dialers) {
+        this.cluster = cluster;
+        this.machines = machines;
         this.jobs = jobs;
         this.targets = targets;
         this.dialers = dialers;

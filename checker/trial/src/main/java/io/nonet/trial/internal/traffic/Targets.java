@@ -1,14 +1,14 @@
 package io.nonet.trial.internal.traffic;
 
-import io.nonet.jobs.internal.relay.Target;
-import io.nonet.cluster.internal.Machines;
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.jobs.internal.discovery.Instance;
 import io.nonet.jobs.internal.model.Lookup;
 import io.nonet.jobs.internal.model.ServiceBlock;
+import io.nonet.jobs.internal.relay.Target;
 import io.nonet.observe.internal.Notes;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.round.ServiceProbe;
@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
 /** Finds the addresses of the healthy instances of the jobs' services, to which the test requests go. */
 final class Targets {
     private final Cluster cluster;
-private final Machines machines;
+    private final Machines machines;
     private final TrialJobs jobs;
     private final Map<String, Long> disturbed;
     private final Consumer<Runnable> closers;
@@ -44,8 +44,14 @@ private final Machines machines;
      * @param disturbed the nodes that the current disturbance aims at, each with the moment of its latest hit
      * @param closers gets what must be stopped at the end
      */
-    Targets(Cluster cluster, Machines machines, TrialJobs jobs, Map<String, Long> disturbed, Consumer<Runnable> closers) {
-        this.cluster = cluster; this.machines = machines;
+    Targets(
+            Cluster cluster,
+            Machines machines,
+            TrialJobs jobs,
+            Map<String, Long> disturbed,
+            Consumer<Runnable> closers) {
+        this.cluster = cluster;
+        this.machines = machines;
         this.jobs = jobs;
         this.disturbed = disturbed;
         this.closers = closers;
@@ -121,7 +127,8 @@ private final Machines machines;
     private Supplier<List<Instance>> follow(Lookup lookup) {
         List<ServiceBlock> checked = jobs.groupsOfAllVersions().stream()
                 .flatMap(group -> group.services().stream())
-                .filter(service -> service.isFoundBy(lookup) && !service.checks().isEmpty())
+                .filter(service ->
+                        service.isFoundBy(lookup) && !service.checks().isEmpty())
                 .toList();
         List<Discovery> each = jobs.groupsOfAllVersions().stream()
                 .flatMap(group -> group.services().stream()

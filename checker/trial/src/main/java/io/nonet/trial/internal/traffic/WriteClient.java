@@ -1,9 +1,9 @@
 package io.nonet.trial.internal.traffic;
 
-import io.nonet.jobs.internal.relay.Target;
-import io.nonet.jobs.internal.running.TrafficSender;
 import static java.util.Objects.requireNonNullElse;
 
+import io.nonet.jobs.internal.relay.Target;
+import io.nonet.jobs.internal.running.TrafficSender;
 import io.nonet.scenarios.workload.Answered;
 import io.nonet.trial.internal.round.Requests;
 import io.nonet.trial.internal.store.Ledger;

@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.verdict;
 
-import io.nonet.observe.Observation.JobTried.Claim;
 import io.nonet.observe.Finding;
+import io.nonet.observe.Observation.JobTried.Claim;
 import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.facts.JobFacts;
 import io.nonet.trial.internal.finding.FindingType;

@@ -1,6 +1,5 @@
 package io.nonet.trial.internal.verdict;
 
-import io.nonet.trial.internal.facts.ToleranceWords;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Details;
 import io.nonet.observe.Observation.JobTried.Single;
@@ -8,6 +7,7 @@ import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.facts.JobFacts;
 import io.nonet.trial.internal.facts.ReleaseFacts;
 import io.nonet.trial.internal.facts.RoundFacts;
+import io.nonet.trial.internal.facts.ToleranceWords;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.JobObservation;
 import io.nonet.trial.internal.round.JobRecord;
@@ -31,7 +31,9 @@ public final class RoundJudge {
 
     /** One result for each job. */
     public static List<JobTried> verdicts(RoundRecord round) {
-        return JobFacts.jobs(new RoundFacts(round)).stream().map(job -> result(job, Rules.check(job))).toList();
+        return JobFacts.jobs(new RoundFacts(round)).stream()
+                .map(job -> result(job, Rules.check(job)))
+                .toList();
     }
 
     /** Which requests to the job of a result may fail, and why, in a few words. */

@@ -1,14 +1,14 @@
 package io.nonet.jobs.internal.prepare;
 
-import io.nonet.jobs.internal.model.JobReader;
-import io.nonet.scenarios.workload.JobNeeds;
-import io.nonet.scenarios.workload.JobFile;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.trial.internal.fit.ClusterFit;
+import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.testing.TestingJob;
+import io.nonet.scenarios.workload.JobFile;
+import io.nonet.scenarios.workload.JobNeeds;
 import io.nonet.topology.Topology;
+import io.nonet.trial.internal.fit.ClusterFit;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,18 +1,18 @@
 package io.nonet.jobs.internal.refusals;
 
-import io.nonet.jobs.internal.prepare.JobObstacles;
-import io.nonet.jobs.internal.prepare.JobAdapter;
-import io.nonet.agentfiles.internal.AgentFilesReader;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.trial.internal.fit.ClusterFit;
-import io.nonet.trial.internal.fit.FittedCluster;
+import io.nonet.agentfiles.internal.AgentFilesReader;
 import io.nonet.jobs.internal.placement.ClientProperties;
-import io.nonet.jobs.testing.TestingJob;
 import io.nonet.jobs.internal.prepare.AdaptedJob;
+import io.nonet.jobs.internal.prepare.JobAdapter;
+import io.nonet.jobs.internal.prepare.JobObstacles;
+import io.nonet.jobs.testing.TestingJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobNeeds;
 import io.nonet.topology.Topology;
+import io.nonet.trial.internal.fit.ClusterFit;
+import io.nonet.trial.internal.fit.FittedCluster;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -91,14 +91,18 @@ class RefusalsTest {
     @CsvSource({"batch, 1", "service, 0"})
     void aJobNeedsAServerThatSchedulesItsType(String scheduler, int refusals) {
         String server = "server { enabled = true, enabled_schedulers = [\"" + scheduler + "\"] }";
-        Topology topology = AgentFilesReader.ofTexts("agents", Map.of("server/nomad.d/a.hcl", server, "client/nomad.d/a.hcl", CLIENT), List.of());
+        Topology topology = AgentFilesReader.ofTexts(
+                "agents", Map.of("server/nomad.d/a.hcl", server, "client/nomad.d/a.hcl", CLIENT), List.of());
 
-        assertThat(JobObstacles.refusals(job(topology, JobNeeds.NONE, "'Count':1"), topology)).hasSize(refusals);
+        assertThat(JobObstacles.refusals(job(topology, JobNeeds.NONE, "'Count':1"), topology))
+                .hasSize(refusals);
     }
 
     @Test
     void aContainerMayMountItsAllocationsFiles() {
-        assertThat(JobObstacles.refusals(job(like(""), JobNeeds.NONE, BIND.replace("'/srv:/srv'", "'local/a:/a','../alloc:/b'")), like("")))
+        assertThat(JobObstacles.refusals(
+                        job(like(""), JobNeeds.NONE, BIND.replace("'/srv:/srv'", "'local/a:/a','../alloc:/b'")),
+                        like("")))
                 .isEmpty();
     }
 
@@ -130,14 +134,15 @@ class RefusalsTest {
     @Test
     void aClientThatPretendsAHostNameKeepsTheBehaviourOfItsKind() {
         Topology topology = AgentFilesReader.ofTexts(
-                        "agents",
-                        Map.of(
-                                "server/nomad.d/a.hcl",
-                                SERVER,
-                                "a/nomad.d/a.hcl",
-                                CLIENT,
-                                "b/nomad.d/a.hcl",
-                                ("client { enabled = true, node_class = 'b' }\n" + VOLUMES).replace('\'', '"')), List.of());
+                "agents",
+                Map.of(
+                        "server/nomad.d/a.hcl",
+                        SERVER,
+                        "a/nomad.d/a.hcl",
+                        CLIENT,
+                        "b/nomad.d/a.hcl",
+                        ("client { enabled = true, node_class = 'b' }\n" + VOLUMES).replace('\'', '"')),
+                List.of());
         AdaptedJob job = job(
                 topology,
                 JobNeeds.NONE,
@@ -163,7 +168,8 @@ class RefusalsTest {
                     ClusterFit.from(strict, "amd64").allowingPrivileged().fit(List.of(job(strict, needs, group)));
             assertThat(fitted.unmet()).singleElement().asString().contains(setting);
             assertThat(fitted.topology()).isEqualTo(strict);
-            assertThat(JobObstacles.refusals(job(lenient, needs, group), lenient)).isEmpty();
+            assertThat(JobObstacles.refusals(job(lenient, needs, group), lenient))
+                    .isEmpty();
         }
     }
 
@@ -176,7 +182,9 @@ class RefusalsTest {
                                 "client/nomad.d/a.hcl",
                                 CLIENT,
                                 "client/nomad.d/b.hcl",
-                                ofClient.replace('\'', '"')), List.of()).toBuilder()
+                                ofClient.replace('\'', '"')),
+                        List.of())
+                .toBuilder()
                 .offline(true)
                 .build();
     }

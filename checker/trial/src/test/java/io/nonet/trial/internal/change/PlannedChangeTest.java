@@ -1,11 +1,11 @@
 package io.nonet.trial.internal.change;
 
-import io.nonet.jobs.internal.prepare.JobAdapter;
-import io.nonet.agentfiles.internal.AgentFilesReader;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.jobs.testing.TestingJob;
+import io.nonet.agentfiles.internal.AgentFilesReader;
 import io.nonet.jobs.internal.prepare.AdaptedJob;
+import io.nonet.jobs.internal.prepare.JobAdapter;
+import io.nonet.jobs.testing.TestingJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.rollout.AgentChange;
@@ -22,11 +22,12 @@ class PlannedChangeTest {
     /** Clients of the classes {@code a} and {@code b}, each with volumes of the form {@code name=path}. */
     private static Topology like(String ofA, String ofB) {
         return AgentFilesReader.ofTexts(
-                        "agents",
-                        Map.of(
-                                "server/nomad.d/server.hcl", "server { enabled = true }",
-                                "a/nomad.d/a.hcl", client("a", ofA),
-                                "b/nomad.d/b.hcl", client("b", ofB)), List.of());
+                "agents",
+                Map.of(
+                        "server/nomad.d/server.hcl", "server { enabled = true }",
+                        "a/nomad.d/a.hcl", client("a", ofA),
+                        "b/nomad.d/b.hcl", client("b", ofB)),
+                List.of());
     }
 
     private static String client(String kind, String volumes) {

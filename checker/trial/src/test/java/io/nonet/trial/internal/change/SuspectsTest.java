@@ -38,7 +38,8 @@ class SuspectsTest {
     void anErrorNamesItsSettingAlone(String error, String key) {
         String words = Suspects.of(error, MANY);
 
-        assertThat(MANY.stream().map(AgentDifference::key).filter(words::contains)).containsExactly(key);
+        assertThat(MANY.stream().map(AgentDifference::key).filter(words::contains))
+                .containsExactly(key);
     }
 
     @Test

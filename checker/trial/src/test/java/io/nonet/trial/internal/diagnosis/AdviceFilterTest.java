@@ -4,9 +4,9 @@ import static io.nonet.trial.internal.diagnosis.ExampleResults.advice;
 import static io.nonet.trial.internal.diagnosis.ExampleResults.failed;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Advice;
 import io.nonet.observe.Finding;
+import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
 import io.nonet.reports.model.internal.ProblemWords;
 import io.nonet.trial.internal.finding.FindingType;

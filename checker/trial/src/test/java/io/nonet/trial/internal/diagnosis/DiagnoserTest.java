@@ -5,12 +5,12 @@ import static io.nonet.trial.internal.diagnosis.ExampleResults.failed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nonet.observe.Advice;
 import io.nonet.observe.Diagnosis.Evidence;
 import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Diagnosis.Severity;
-import io.nonet.observe.Observation.JobTried;
-import io.nonet.observe.Advice;
 import io.nonet.observe.Finding;
+import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Subject;
 import io.nonet.observe.Verdict;
 import io.nonet.scenarios.trial.TrialResult;

@@ -1,9 +1,9 @@
 package io.nonet.trial.internal.diagnosis;
 
-import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Advice;
-import io.nonet.observe.Observation.JobTried.Details;
 import io.nonet.observe.Finding;
+import io.nonet.observe.Observation.JobTried;
+import io.nonet.observe.Observation.JobTried.Details;
 import io.nonet.observe.Observation.JobTried.Single;
 import io.nonet.observe.Verdict;
 import io.nonet.trial.internal.advice.ServiceAdvice;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.jobs.internal.model.CheckBlock;
 import io.nonet.jobs.internal.model.Strategy;
+import io.nonet.observe.Advice;
 import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Diagnosis.Severity;
 import io.nonet.observe.Observation.JobTried;
-import io.nonet.observe.Advice;
 import io.nonet.reports.model.internal.ProblemWords;
 import io.nonet.trial.internal.finding.AdviceKind;
 import io.nonet.trial.internal.finding.FindingType;

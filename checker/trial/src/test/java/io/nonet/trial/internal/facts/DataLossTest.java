@@ -8,8 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.nonet.observe.Finding;
-import io.nonet.trial.internal.facts.FileFate;
-import io.nonet.trial.internal.facts.FileOutcome;
 import io.nonet.trial.internal.round.Disk;
 import io.nonet.trial.internal.round.Disk.File;
 import io.nonet.trial.internal.round.Disk.Place;

@@ -1,19 +1,19 @@
 package io.nonet.trial.internal.fit;
 
-import io.nonet.jobs.internal.prepare.JobObstacles;
-import io.nonet.jobs.internal.model.JobReader;
-import io.nonet.jobs.internal.prepare.JobAdapter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.nomad.JobSpec;
+import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.jobs.internal.model.ObstacleList;
 import io.nonet.jobs.internal.placement.ClientProperties;
-import io.nonet.jobs.testing.TestingJob;
 import io.nonet.jobs.internal.prepare.AdaptedJob;
+import io.nonet.jobs.internal.prepare.JobAdapter;
+import io.nonet.jobs.internal.prepare.JobObstacles;
+import io.nonet.jobs.internal.prepare.Substitutes;
+import io.nonet.jobs.testing.TestingJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobNeeds;
-import io.nonet.jobs.internal.prepare.Substitutes;
 import io.nonet.topology.Layout;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;

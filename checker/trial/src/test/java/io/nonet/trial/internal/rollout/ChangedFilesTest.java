@@ -1,16 +1,16 @@
 package io.nonet.trial.internal.rollout;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.Test;
-import java.util.Map;
-import java.util.List;
-import java.util.HashMap;
-import io.nonet.trial.internal.rollout.AgentDifference;
-import io.nonet.topology.Topology;
 import static org.assertj.core.api.Assertions.assertThat;
-import io.nonet.trial.internal.rollout.AgentChange;
+
 import io.nonet.agentfiles.internal.AgentFilesReader;
+import io.nonet.topology.Topology;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 /** A change of a file that the reader of agents' files has passed over must not look rehearsed. */
 class ChangedFilesTest {
     private static final String TEMPLATE = "roles/nomad/templates/nomad.hcl.j2";
@@ -25,6 +25,7 @@ class ChangedFilesTest {
               heartbeat_grace = "10s"
             }
             """;
+
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -53,7 +54,6 @@ class ChangedFilesTest {
         assertThat(change.differences()).map(AgentDifference::isRehearsed).containsExactly(true);
     }
 
-
     private static Map<String, String> playbook(String... pathsAndTexts) {
         Map<String, String> files = new HashMap<>(Map.of(
                 "site.yml",
@@ -72,4 +72,5 @@ class ChangedFilesTest {
 
     private static Topology like(Map<String, String> files, String... values) {
         return AgentFilesReader.ofTexts("ours", files, List.of(values));
-    }}
+    }
+}

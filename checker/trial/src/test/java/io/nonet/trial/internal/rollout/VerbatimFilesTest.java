@@ -1,18 +1,18 @@
 package io.nonet.trial.internal.rollout;
 
-import io.nonet.topology.settings.internal.AgentSettings;
-import io.nonet.topology.internal.NodeFiles;
-import io.nonet.topology.settings.internal.Merge;
-import io.nonet.topology.settings.internal.ConfigurationWriter;
-import io.nonet.topology.settings.internal.ConfigurationReader;
-import io.nonet.agentfiles.internal.AgentFilesReader;
-import io.nonet.topology.settings.internal.AgentSetting;
-import io.nonet.topology.settings.internal.SettingTable;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.agentfiles.internal.AgentFilesReader;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
+import io.nonet.topology.internal.NodeFiles;
+import io.nonet.topology.settings.internal.AgentSetting;
+import io.nonet.topology.settings.internal.AgentSettings;
+import io.nonet.topology.settings.internal.ConfigurationReader;
+import io.nonet.topology.settings.internal.ConfigurationWriter;
+import io.nonet.topology.settings.internal.Merge;
+import io.nonet.topology.settings.internal.SettingTable;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -227,11 +227,12 @@ class VerbatimFilesTest {
         Map<String, String> next = new HashMap<>(today);
         next.merge("consul-server.hcl", "encrypt = \"bmV3\"", String::concat);
         AgentChange change = new AgentChange(
-                AgentFilesReader.ofTexts("a", today, List.of()),
-                AgentFilesReader.ofTexts("b", next, List.of()));
+                AgentFilesReader.ofTexts("a", today, List.of()), AgentFilesReader.ofTexts("b", next, List.of()));
         VerbatimFiles files = change.filesOn(change.from()).get(1);
 
-        assertThat(change.differences()).extracting(AgentDifference::isRehearsed).containsExactly(false);
+        assertThat(change.differences())
+                .extracting(AgentDifference::isRehearsed)
+                .containsExactly(false);
         assertThat(settings(files, Agent.CONSUL).has("tls")).isTrue();
         assertThat(settings(files, Agent.NOMAD).isOn("consul.ssl", false)).isTrue();
     }

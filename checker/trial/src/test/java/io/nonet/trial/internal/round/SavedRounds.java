@@ -1,10 +1,10 @@
 package io.nonet.trial.internal.round;
 
-import io.nonet.architecture.Checkout;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.nonet.architecture.Checkout;
 import io.nonet.observe.Observation.RoundRecorded;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,8 +1,8 @@
 package io.nonet.trial.internal.round;
 
-import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.jobs.testing.TestingJob;
 import java.util.List;
 

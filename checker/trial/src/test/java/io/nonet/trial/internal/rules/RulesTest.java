@@ -1,6 +1,5 @@
 package io.nonet.trial.internal.rules;
 
-import io.nonet.trial.internal.facts.JobFacts;
 import static io.nonet.trial.internal.round.ExampleRound.WEB;
 import static io.nonet.trial.internal.round.TestingDisks.container;
 import static io.nonet.trial.internal.round.TestingDisks.replaced;
@@ -9,10 +8,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.nonet.jobs.internal.mistakes.LostBehaviour;
-import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Finding;
+import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
 import io.nonet.reports.model.internal.ProblemWords;
+import io.nonet.trial.internal.facts.JobFacts;
 import io.nonet.trial.internal.facts.RoundFacts;
 import io.nonet.trial.internal.finding.AdviceKind;
 import io.nonet.trial.internal.finding.FindingType;
@@ -521,7 +521,8 @@ class RulesTest {
     private static Report check(Class<?> rule, boolean fires) {
         assertThat(EXAMPLES.get(rule)).as("an example for %s", rule).isNotNull();
         return Rules.check(
-                JobFacts.jobs(new RoundFacts(EXAMPLES.get(rule).apply(fires).record())).get(0));
+                JobFacts.jobs(new RoundFacts(EXAMPLES.get(rule).apply(fires).record()))
+                        .get(0));
     }
 
     private static ExampleRound calm() {

@@ -1,6 +1,5 @@
 package io.nonet.trial.internal.rules;
 
-import io.nonet.jobs.internal.model.JobReader;
 import static io.nonet.trial.internal.round.TestingRound.tenSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +7,7 @@ import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.TaskState;
 import io.nonet.client.nomad.TaskState.Event;
 import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.jobs.testing.TestingJob;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.trial.internal.round.DisturbanceEffect;
@@ -115,7 +115,8 @@ class UpdateCausesTest {
     }
 
     private static List<Group> members(String peers) {
-        JobModel job = JobReader.read(TestingJob.job(MEMBER.formatted("a", peers) + "," + MEMBER.formatted("b", peers)));
+        JobModel job =
+                JobReader.read(TestingJob.job(MEMBER.formatted("a", peers) + "," + MEMBER.formatted("b", peers)));
         return job.groups().stream()
                 .map(block -> Group.of(job, block, 1, "1.6.3"))
                 .toList();

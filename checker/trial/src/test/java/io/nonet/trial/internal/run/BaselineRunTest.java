@@ -1,14 +1,14 @@
 package io.nonet.trial.internal.run;
 
-import io.nonet.jobs.internal.model.JobReader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.nomad.JobSpec;
+import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.jobs.testing.TestingJob;
-import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Advice;
-import io.nonet.observe.Observation.JobTried.Details;
 import io.nonet.observe.Finding;
+import io.nonet.observe.Observation.JobTried;
+import io.nonet.observe.Observation.JobTried.Details;
 import io.nonet.observe.Verdict;
 import io.nonet.topology.Driver;
 import io.nonet.topology.Topology;

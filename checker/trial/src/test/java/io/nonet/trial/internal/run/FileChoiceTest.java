@@ -1,9 +1,9 @@
 package io.nonet.trial.internal.run;
 
-import io.nonet.jobs.internal.model.JobReader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.jobs.testing.TestingJob;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.topology.Topology;

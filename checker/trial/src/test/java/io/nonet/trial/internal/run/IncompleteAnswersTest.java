@@ -1,11 +1,11 @@
 package io.nonet.trial.internal.run;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.nonet.client.UnexpectedAnswerException;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.jobs.testing.TestingCluster;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Verdict;
@@ -83,7 +83,8 @@ class IncompleteAnswersTest {
     void anAgentThatGivesItCountsAsAnswering() {
         agents.answers("/v1/agent/self", "{}");
 
-        assertThat(cluster.systems().nomad()
+        assertThat(cluster.systems()
+                        .nomad()
                         .answers(cluster.topology().nomadServers().get(0)))
                 .isTrue();
     }
@@ -94,8 +95,7 @@ class IncompleteAnswersTest {
         assertNames(NO_NAME, this::hasNamespaces);
 
         assertThat(cluster.clients().incompleteAnswerSince(0)).isPresent();
-        assertThat(cluster.clients()
-                        .incompleteAnswerSince(cluster.timeline().nanos()))
+        assertThat(cluster.clients().incompleteAnswerSince(cluster.timeline().nanos()))
                 .isEmpty();
         assertThat(cluster.timeline().snapshot().values(Step.class))
                 .filteredOn(Step::isWarning)

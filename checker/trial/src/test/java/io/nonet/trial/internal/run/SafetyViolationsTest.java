@@ -129,7 +129,8 @@ class SafetyViolationsTest {
                 agents.cluster().topology(),
                 () -> refused,
                 true,
-                result -> result, ClusterTrial::runBaseline);
+                result -> result,
+                ClusterTrial::runBaseline);
         log.add(ROUND, List.of(verdicts), any -> "none");
         return log.results();
     }

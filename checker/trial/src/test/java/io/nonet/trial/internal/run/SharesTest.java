@@ -1,17 +1,17 @@
 package io.nonet.trial.internal.run;
 
-import io.nonet.trial.internal.disturb.NodeNeeds;
-import io.nonet.jobs.internal.model.JobReader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.docker.internal.EngineCapacity;
 import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.jobs.testing.TestingJob;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.topology.Driver;
 import io.nonet.topology.Layout;
 import io.nonet.topology.Topology;
+import io.nonet.trial.internal.disturb.NodeNeeds;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,7 +35,8 @@ class SharesTest {
         assertThat(divided)
                 .allSatisfy(share -> assertThat(share)
                         .isSorted()
-                        .allMatch(one -> NodeNeeds.lackIn(one, SmallestTopology.smallest(NINE, job(3, "docker", 100), share))
+                        .allMatch(one -> NodeNeeds.lackIn(
+                                        one, SmallestTopology.smallest(NINE, job(3, "docker", 100), share))
                                 .isEmpty()));
     }
 

@@ -1,10 +1,10 @@
 package io.nonet.trial.internal.run;
 
-import io.nonet.trial.internal.disturb.DisturbanceActions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.topology.Topology;
+import io.nonet.trial.internal.disturb.DisturbanceActions;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.TestingGroups;
 import java.util.List;

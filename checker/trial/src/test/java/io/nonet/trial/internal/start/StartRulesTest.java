@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.jobs.internal.health.StartBlocker;
 import io.nonet.jobs.internal.model.TaskBlock;
-import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Advice;
+import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.trial.internal.round.RoundJson;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -39,7 +39,8 @@ class EtcdTest {
     EtcdTest() throws IOException {
         InetAddress host = InetAddress.getLoopbackAddress();
         server.start(host, 0);
-        wire = new SessionSocket(protocol::explain, new InetSocketAddress(host, server.getPort()), Duration.ofSeconds(30));
+        wire = new SessionSocket(
+                protocol::explain, new InetSocketAddress(host, server.getPort()), Duration.ofSeconds(30));
     }
 
     @AfterEach

@@ -212,7 +212,8 @@ class JetStreamTest {
         try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Thread thread = SessionSocket.daemon(() -> server.serve(listener));
             thread.start();
-            SessionSocket wire = new SessionSocket(protocol::explain, (InetSocketAddress) listener.getLocalSocketAddress(), Duration.ofSeconds(30));
+            SessionSocket wire = new SessionSocket(
+                    protocol::explain, (InetSocketAddress) listener.getLocalSocketAddress(), Duration.ofSeconds(30));
             Protocol.Records records = new Protocol.Records(STREAM, instances);
             try {
                 return wire.call(work.apply(wire.call(() -> protocol.logIn(wire, login, records))));

@@ -78,7 +78,8 @@ class PostgreSqlTest {
         try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             FutureTask<Boolean> usedTls = new FutureTask<>(() -> refuse(listener, offers));
             SessionSocket.daemon(usedTls).start();
-            SessionSocket wire = new SessionSocket(protocol::explain, (InetSocketAddress) listener.getLocalSocketAddress(), Duration.ofSeconds(30));
+            SessionSocket wire = new SessionSocket(
+                    protocol::explain, (InetSocketAddress) listener.getLocalSocketAddress(), Duration.ofSeconds(30));
             Login login = new Login("u", "p", "d", tls);
 
             Failure failure = catchThrowableOfType(

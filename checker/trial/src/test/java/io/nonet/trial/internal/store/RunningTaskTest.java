@@ -1,9 +1,9 @@
 package io.nonet.trial.internal.store;
 
-import io.nonet.jobs.internal.model.JobReader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.testing.TestingJob;
 import java.io.IOException;

@@ -30,7 +30,8 @@ class WordsTest {
 
     @Test
     void leavesWhatNomadDoesNotKnow() {
-        assertThat(TaskVariables.interpolated("${A} ${B} $A", Map.of("A", "$1\\"))).isEqualTo("$1\\ ${B} $A");
+        assertThat(TaskVariables.interpolated("${A} ${B} $A", Map.of("A", "$1\\")))
+                .isEqualTo("$1\\ ${B} $A");
     }
 
     @Test

@@ -3,11 +3,11 @@ package io.nonet.trial.internal.suspect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.docker.internal.ImageConfig;
+import io.nonet.jobs.internal.prepare.AdaptedJob;
+import io.nonet.jobs.internal.prepare.Substitutes;
 import io.nonet.jobs.testing.TestingJob;
 import io.nonet.observe.Finding;
-import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
-import io.nonet.jobs.internal.prepare.Substitutes;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.round.Limits;
 import java.time.Duration;

@@ -30,7 +30,8 @@ class ConsulDiscoveryTest {
     @Test
     void aNodeThatIsNotDisturbedCountsAsAlive() {
         try (TestingCluster agents = new TestingCluster(folder)) {
-            Predicate<ServiceInstance> health = ConsulDiscovery.health(agents.cluster(), agents.cluster().machines(), Map.of());
+            Predicate<ServiceInstance> health =
+                    ConsulDiscovery.health(agents.cluster(), agents.cluster().machines(), Map.of());
 
             assertThat(health).accepts(instance(CRITICAL, PASSING)).rejects(instance(PASSING, CRITICAL));
         }
@@ -39,7 +40,8 @@ class ConsulDiscoveryTest {
     @Test
     void anInstanceOnANodeThatHasReturnedCountsOnlyWhileItPassesAtItsAgent() {
         try (TestingCluster agents = new TestingCluster(folder)) {
-            Predicate<ServiceInstance> health = ConsulDiscovery.health(agents.cluster(), agents.cluster().machines(), Map.of("nomad-client-0", 1L));
+            Predicate<ServiceInstance> health =
+                    ConsulDiscovery.health(agents.cluster(), agents.cluster().machines(), Map.of("nomad-client-0", 1L));
             assertThat(health).accepts(instance(PASSING, PASSING)).rejects(instance(CRITICAL, PASSING));
 
             agents.answers(CHECKS, CHECK.formatted("passing"));
@@ -59,7 +61,8 @@ class ConsulDiscoveryTest {
     void onlyTheServersTellOfTheNextLossOfANode() {
         try (TestingCluster agents = new TestingCluster(folder)) {
             Map<String, Long> disturbed = new HashMap<>(Map.of("nomad-client-0", 1L));
-            Predicate<ServiceInstance> health = ConsulDiscovery.health(agents.cluster(), agents.cluster().machines(), disturbed);
+            Predicate<ServiceInstance> health =
+                    ConsulDiscovery.health(agents.cluster(), agents.cluster().machines(), disturbed);
             agents.answers(CHECKS, "{}");
             agents.answers(SERVICES, "{}");
             assertThat(health).rejects(instance(CRITICAL, PASSING)).rejects(instance(PASSING, PASSING));

@@ -1,12 +1,12 @@
 package io.nonet.trial.internal.traffic;
 
-import io.nonet.jobs.internal.relay.Target;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.nonet.jobs.internal.relay.Target;
 import io.nonet.scenarios.trial.ServiceRequest;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.trial.internal.round.RecordRequests;

@@ -1,8 +1,8 @@
 package io.nonet.trial.internal.traffic;
 
-import io.nonet.jobs.internal.relay.Target;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.jobs.internal.relay.Target;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.trial.internal.round.KeptConnection;
 import java.io.IOException;

@@ -1,11 +1,11 @@
 package io.nonet.trial.internal.traffic;
 
-import io.nonet.jobs.internal.relay.Target;
-import io.nonet.jobs.internal.relay.Forwarder;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.jobs.internal.relay.Forwarder;
 import io.nonet.jobs.internal.relay.Relay;
+import io.nonet.jobs.internal.relay.Target;
 import io.nonet.jobs.testing.LocalRelay;
 import io.nonet.scenarios.trial.Balancer;
 import io.nonet.scenarios.workload.Answered;

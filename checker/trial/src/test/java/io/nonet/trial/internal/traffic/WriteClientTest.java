@@ -1,10 +1,10 @@
 package io.nonet.trial.internal.traffic;
 
-import io.nonet.jobs.internal.relay.Target;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.nonet.jobs.internal.discovery.Instance;
+import io.nonet.jobs.internal.relay.Target;
 import io.nonet.scenarios.workload.Answered;
 import io.nonet.trial.internal.round.TestingGroups;
 import io.nonet.trial.internal.store.Ledger;

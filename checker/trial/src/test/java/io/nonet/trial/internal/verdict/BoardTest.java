@@ -1,11 +1,11 @@
 package io.nonet.trial.internal.verdict;
 
-import io.nonet.architecture.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.architecture.Checkout;
 import io.nonet.observe.Diagnosis.Problem;
-import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Finding;
+import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
 import io.nonet.reports.model.internal.ProblemWords;
 import io.nonet.trial.internal.diagnosis.Diagnoser;

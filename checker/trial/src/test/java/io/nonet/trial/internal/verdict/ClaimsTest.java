@@ -4,8 +4,8 @@ import static io.nonet.trial.internal.round.TestingRound.tenSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.jobs.testing.TestingJob;
-import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Finding;
+import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
 import io.nonet.scenarios.workload.Answered;
 import io.nonet.trial.internal.round.Disk;

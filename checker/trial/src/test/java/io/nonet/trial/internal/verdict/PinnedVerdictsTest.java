@@ -1,9 +1,9 @@
 package io.nonet.trial.internal.verdict;
 
-import io.nonet.observe.Location;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.observe.Location;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Details;
 import io.nonet.observe.Verdict;

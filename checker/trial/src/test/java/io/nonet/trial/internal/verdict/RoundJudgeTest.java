@@ -1,18 +1,18 @@
 package io.nonet.trial.internal.verdict;
 
-import io.nonet.jobs.internal.model.JobReader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.nomad.Allocation;
 import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.JobReader;
+import io.nonet.jobs.internal.prepare.Substitutes;
 import io.nonet.jobs.testing.TestingJob;
-import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Finding;
+import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.RoundRecorded;
 import io.nonet.observe.Redaction;
 import io.nonet.observe.Verdict;
 import io.nonet.scenarios.workload.Answered;
-import io.nonet.jobs.internal.prepare.Substitutes;
 import io.nonet.trial.internal.round.DiskRecord;
 import io.nonet.trial.internal.round.DisturbanceEffect;
 import io.nonet.trial.internal.round.Group;

@@ -98,7 +98,6 @@ public abstract class CliCommand implements Callable<Integer> {
 
     /** A command that works on one cluster, which {@code --name} chooses. */
     public abstract static class ClusterCommand extends CliCommand {
-        
 
         @Option(
                 names = "--name",
@@ -108,7 +107,9 @@ public abstract class CliCommand implements Callable<Integer> {
 
         protected final String name() {
             if (name == null) {
-                name = isGiven(NO_CONFIG) ? NameOption.DEFAULT_NAME : new Project(context.workingDirectory()).defaultName();
+                name = isGiven(NO_CONFIG)
+                        ? NameOption.DEFAULT_NAME
+                        : new Project(context.workingDirectory()).defaultName();
             }
             return requireValid(name);
         }

@@ -1,19 +1,19 @@
 package io.nonet.cli.internal.command;
 
-import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.cluster.internal.launch.ExistingClusters;
+import io.nonet.cli.internal.host.Host;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.CacheFolder;
 import io.nonet.cluster.internal.Lease;
 import io.nonet.cluster.internal.ProvisionedCluster;
 import io.nonet.cluster.internal.Provisioner;
 import io.nonet.cluster.internal.RemovalWatch;
+import io.nonet.cluster.internal.launch.ExistingClusters;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.digitalocean.internal.DropletPlace;
 import io.nonet.digitalocean.internal.DropletProvisioner;
 import io.nonet.digitalocean.internal.api.ApiAccess;
 import io.nonet.docker.internal.DockerProvisioner;
 import io.nonet.observe.Timeline;
-import io.nonet.cli.internal.host.Host;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
@@ -202,7 +202,9 @@ public record CliContext(
     }
 
     /** A clusters for finding, connecting to and removing clusters. */
-public ExistingClusters clusters(Provisioner provisioner) { return new ExistingClusters(provisioner, clock, workingDirectory); }
+    public ExistingClusters clusters(Provisioner provisioner) {
+        return new ExistingClusters(provisioner, clock, workingDirectory);
+    }
 
     public Path cacheDirectory() {
         return CacheFolder.of(environment);

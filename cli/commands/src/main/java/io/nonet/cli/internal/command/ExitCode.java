@@ -1,8 +1,8 @@
 package io.nonet.cli.internal.command;
 
+import io.nonet.cli.internal.host.ErrorKind;
 import io.nonet.digitalocean.internal.UnavailableChoiceException;
 import io.nonet.observe.Verdict;
-import io.nonet.cli.internal.host.ErrorKind;
 import io.nonet.reports.model.internal.KnownRuns.UnknownRunException;
 
 /** The exit codes, and which one an exception leads to. An interrupted command ends with the JVM's 130. */
@@ -32,8 +32,7 @@ public final class ExitCode {
     }
 
     public static int of(Throwable failure) {
-        if ( failure instanceof UnavailableChoiceException
-                || failure instanceof UnknownRunException) {
+        if (failure instanceof UnavailableChoiceException || failure instanceof UnknownRunException) {
             return USAGE;
         }
         return switch (ErrorKind.of(failure)) {

@@ -1,9 +1,9 @@
 package io.nonet.cli.internal.command;
 
-import io.nonet.cli.internal.settings.RunKeys;
 import io.nonet.cli.internal.command.CliCommand.CommandOptions;
 import io.nonet.cli.internal.settings.Key;
 import io.nonet.cli.internal.settings.Key.Shape;
+import io.nonet.cli.internal.settings.RunKeys;
 import io.nonet.cli.internal.settings.Setting;
 import io.nonet.cli.internal.settings.Settings;
 import java.nio.file.Path;

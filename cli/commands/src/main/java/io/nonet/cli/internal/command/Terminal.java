@@ -2,8 +2,8 @@ package io.nonet.cli.internal.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.nonet.support.internal.VisibleText;
 import io.nonet.cli.internal.host.UserShell;
+import io.nonet.support.internal.VisibleText;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
@@ -34,7 +34,6 @@ import java.util.stream.Collectors;
  */
 public final class Terminal {
     public static final int WIDTH = 100;
-
 
     private static final int INPUT = 0;
     private static final int OUTPUT = 1;

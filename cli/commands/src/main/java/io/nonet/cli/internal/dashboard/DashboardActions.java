@@ -1,9 +1,5 @@
 package io.nonet.cli.internal.dashboard;
 
-import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.cluster.internal.Machines;
-import io.nonet.cluster.internal.ClusterDirectory;
-import io.nonet.cluster.internal.Provisioner;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -16,6 +12,10 @@ import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.cli.internal.command.OperatorCall;
 import io.nonet.cli.internal.record.CommandRecorder;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.Machines;
+import io.nonet.cluster.internal.Provisioner;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.operator.Operator;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.TopologyException;
@@ -208,7 +208,13 @@ final class DashboardActions implements AutoCloseable {
                     .ifPresentOrElse(
                             id -> refusals.put(
                                     action, new Refusal("This fault is active already, as " + id + ".", List.of(id))),
-                            () -> inject(action, cluster, cluster.provisioner(), cluster.directory(), cluster.machines(), before));
+                            () -> inject(
+                                    action,
+                                    cluster,
+                                    cluster.provisioner(),
+                                    cluster.directory(),
+                                    cluster.machines(),
+                                    before));
         } catch (RuntimeException e) {
             String why = String.valueOf(e.getMessage());
             addMessage(String.join(" ", action.command()) + ": " + why);
@@ -220,7 +226,13 @@ final class DashboardActions implements AutoCloseable {
         }
     }
 
-    private void inject(Action action, Cluster cluster, Provisioner provisioner, ClusterDirectory directory, Machines machines, List<String> before) {
+    private void inject(
+            Action action,
+            Cluster cluster,
+            Provisioner provisioner,
+            ClusterDirectory directory,
+            Machines machines,
+            List<String> before) {
         CommandRecorder recorder = new CommandRecorder(context, action.command());
         try {
             recorder.connected(followed.found(), cluster, provisioner, directory, machines, List.of());

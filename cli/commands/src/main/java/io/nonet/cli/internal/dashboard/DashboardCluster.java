@@ -1,7 +1,5 @@
 package io.nonet.cli.internal.dashboard;
 
-import io.nonet.cli.internal.command.NameOption;
-import io.nonet.cluster.internal.running.RunningCluster;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 
@@ -13,11 +11,13 @@ import io.nonet.chaos.Chaos;
 import io.nonet.chaos.Fault;
 import io.nonet.chaos.ServiceFault;
 import io.nonet.chaos.link.internal.ServiceCatalog;
+import io.nonet.cli.internal.command.NameOption;
 import io.nonet.cli.internal.fault.FaultsCommand;
 import io.nonet.cli.internal.use.ClusterStatus;
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.MachineException;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.operator.internal.CheckedStatus;
 import io.nonet.operator.internal.StatusCheck;
 import io.nonet.reports.model.FaultReport;
@@ -97,8 +97,8 @@ final class DashboardCluster {
             }
             RunningCluster cluster = followed.cluster();
             long mark = actions.mark();
-            CheckedStatus status = StatusCheck.run(
-                    cluster, followed.found(), NameOption.of(cluster.name()), clock.instant());
+            CheckedStatus status =
+                    StatusCheck.run(cluster, followed.found(), NameOption.of(cluster.name()), clock.instant());
             ObjectNode own = new ClusterStatus(status, false).json().put("seenAt", now());
             if (!actions.isIdleSince(mark)) {
                 // A fault that is being injected or healed looks as if it were no longer in place.
@@ -160,7 +160,11 @@ final class DashboardCluster {
     private ObjectNode services() {
         ObjectNode json = fields();
         try {
-            List<String> names = new ServiceCatalog(followed.cluster(), followed.cluster().machines(), followed.cluster().systems()).names();
+            List<String> names = new ServiceCatalog(
+                            followed.cluster(),
+                            followed.cluster().machines(),
+                            followed.cluster().systems())
+                    .names();
             names.forEach(json.putObject("services").put("seenAt", now()).putArray("names")::add);
         } catch (ClientException | MachineException e) {
             // The last list stays, with its time.
@@ -201,7 +205,8 @@ final class DashboardCluster {
         for (NodeSpec server : servers) {
             try {
                 List<Allocation> all = cluster.nomad(server)
-                        .withCallTimeout(cluster.machines().of(server).hostSpeed().stretch(CALL_TIMEOUT))
+                        .withCallTimeout(
+                                cluster.machines().of(server).hostSpeed().stretch(CALL_TIMEOUT))
                         .inNamespace("*")
                         .allocations()
                         .list();

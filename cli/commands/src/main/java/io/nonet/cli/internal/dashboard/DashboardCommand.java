@@ -1,6 +1,5 @@
 package io.nonet.cli.internal.dashboard;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.chaos.Chaos;
 import io.nonet.cli.internal.command.CliCommand.ClusterCommand;
 import io.nonet.cli.internal.command.CliContext;
@@ -9,9 +8,10 @@ import io.nonet.cli.internal.command.HumanText;
 import io.nonet.cli.internal.command.Terminal;
 import io.nonet.cli.internal.dashboard.DashboardPoller.DashboardState;
 import io.nonet.cli.internal.fault.NoRepair;
-import io.nonet.cluster.Cluster;
 import io.nonet.cli.internal.host.InterruptHandler;
 import io.nonet.cli.internal.host.StepPrinter;
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.reports.internal.html.Page;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -79,9 +79,7 @@ public final class DashboardCommand extends ClusterCommand {
                 InterruptHandler handler = new InterruptHandler(signal -> sayClosed(terminal, followed))) {
             printAddress.accept(server.address());
             terminal.say("Press Ctrl-C to close the dashboard; the cluster keeps running.");
-            if (open
-                    && !Terminal.browse(
-                            server.entrance(shown.directory()).toString())) {
+            if (open && !Terminal.browse(server.entrance(shown.directory()).toString())) {
                 terminal.say("Cannot start a browser here. Open the address yourself.");
             }
             // The poller never stops by itself, so this waits until the process ends.

@@ -1,11 +1,11 @@
 package io.nonet.cli.internal.dashboard;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cluster.internal.Lease;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.ProvisionedCluster;
 import io.nonet.cluster.internal.Provisioner;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import java.time.Duration;
@@ -64,7 +64,9 @@ final class ShownCluster {
         List<NodeSpec> wasOff = off;
         off = cluster.machines().allOff().stream().map(Machine::node).toList();
         Instant now = context.clock().instant();
-        if (off.equals(wasOff) && off.size() < cluster.machines().all().size() && now.isBefore(askedAt.plus(INTERVAL))) {
+        if (off.equals(wasOff)
+                && off.size() < cluster.machines().all().size()
+                && now.isBefore(askedAt.plus(INTERVAL))) {
             return;
         }
         askedAt = now;

@@ -1,13 +1,13 @@
 package io.nonet.cli.internal.fault;
 
-import io.nonet.cli.internal.command.NameOption;
-import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.chaos.internal.fault.InjectionGroup;
 import io.nonet.chaos.Injection;
 import io.nonet.chaos.Injections;
-import io.nonet.cluster.Cluster;
-import io.nonet.operator.Operator;
+import io.nonet.chaos.internal.fault.InjectionGroup;
+import io.nonet.cli.internal.command.NameOption;
 import io.nonet.cli.internal.host.InterruptHandler;
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.operator.Operator;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -51,7 +51,8 @@ public abstract class FaultCommand extends OperatorCommand {
         } finally {
             if (time == null && !injected.isEmpty()) {
                 terminal.say("Heal " + (injected.size() == 1 ? "it" : "them") + ": ./nonet heal "
-                        + injected.stream().map(Injection::id).collect(Collectors.joining(" ")) + NameOption.of(name()));
+                        + injected.stream().map(Injection::id).collect(Collectors.joining(" "))
+                        + NameOption.of(name()));
             }
         }
     }

@@ -1,6 +1,5 @@
 package io.nonet.cli.internal.fault;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -11,6 +10,7 @@ import io.nonet.cli.internal.command.CliCommand.ClusterCommand;
 import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.cli.internal.command.HumanText;
 import io.nonet.cli.internal.command.Table;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.operator.Operator;
 import io.nonet.operator.internal.FaultsInPlace;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.nonet.cli.internal.fault;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cli.internal.command.ExitCode;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.operator.Operator;
 import java.util.List;
 import picocli.CommandLine.Command;

@@ -1,7 +1,7 @@
 package io.nonet.cli.internal.fault;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import picocli.CommandLine.Option;
 
 /** The option for {@link Cluster#disableRepair}. Picocli mixes it into each command that may repair a cluster. */

@@ -1,17 +1,17 @@
 package io.nonet.cli.internal.fault;
 
-import io.nonet.cli.internal.command.NameOption;
-import io.nonet.cluster.internal.Machines;
-import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.chaos.Injections;
 import io.nonet.cli.internal.command.CliCommand.ClusterCommand;
 import io.nonet.cli.internal.command.ExitCode;
+import io.nonet.cli.internal.command.NameOption;
 import io.nonet.cli.internal.command.OperatorCall;
-import io.nonet.cluster.internal.Machine;
-import io.nonet.operator.Operator;
-import io.nonet.operator.internal.Caller;
 import io.nonet.cli.internal.host.InterruptHandler;
 import io.nonet.cli.internal.host.StepPrinter;
+import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.Machines;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.operator.Operator;
+import io.nonet.operator.internal.Caller;
 import java.net.URI;
 import java.util.LinkedHashMap;
 import java.util.List;

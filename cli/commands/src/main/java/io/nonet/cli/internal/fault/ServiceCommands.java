@@ -1,11 +1,11 @@
 package io.nonet.cli.internal.fault;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.chaos.Injection;
 import io.nonet.chaos.Injections;
+import io.nonet.cli.internal.host.InterruptHandler;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.operator.Operator;
 import io.nonet.operator.internal.NodeWords;
-import io.nonet.cli.internal.host.InterruptHandler;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import picocli.CommandLine.ArgGroup;

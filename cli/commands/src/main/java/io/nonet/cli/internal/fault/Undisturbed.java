@@ -1,10 +1,10 @@
 package io.nonet.cli.internal.fault;
 
 import io.nonet.cli.internal.command.NameOption;
-import io.nonet.cluster.internal.running.Operations;
-import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.running.Operations;
 import java.util.List;
 
 /** Checks that a cluster has no faults and no unfinished operations before a test: they would be blamed on what is tested. */

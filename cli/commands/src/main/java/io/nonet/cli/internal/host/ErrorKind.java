@@ -1,16 +1,16 @@
 package io.nonet.cli.internal.host;
 
-import io.nonet.support.internal.WrongInput;
 import io.nonet.chaos.FaultException;
 import io.nonet.chaos.link.internal.LinkException;
+import io.nonet.cli.internal.host.InputFile.WrongFileException;
 import io.nonet.client.ClientException;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NoAgreedLeaderException;
 import io.nonet.cluster.NotReadyException;
 import io.nonet.observe.Judged;
 import io.nonet.observe.files.internal.RunFileException;
-import io.nonet.cli.internal.host.InputFile.WrongFileException;
 import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.support.internal.WrongInput;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.file.TopologyFileException;
 

@@ -2,12 +2,12 @@ package io.nonet.cli.internal.launch;
 
 import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cli.internal.command.HumanText;
+import io.nonet.cli.internal.host.InterruptHandler;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.digitalocean.internal.DropletProvisioner;
 import io.nonet.digitalocean.internal.RunId;
 import io.nonet.digitalocean.internal.RunResources;
 import io.nonet.digitalocean.internal.api.DigitalOceanException;
-import io.nonet.cli.internal.host.InterruptHandler;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;

@@ -1,13 +1,13 @@
 package io.nonet.cli.internal.launch;
 
-import io.nonet.cluster.internal.launch.ClusterLauncher;
 import io.nonet.cli.internal.command.CliCommand.CommandOptions;
 import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cli.internal.command.HumanText;
+import io.nonet.cli.internal.host.CommandReport;
 import io.nonet.cluster.Keep;
+import io.nonet.cluster.internal.launch.ClusterLauncher;
 import io.nonet.digitalocean.internal.Binaries;
 import io.nonet.digitalocean.internal.Quote;
-import io.nonet.cli.internal.host.CommandReport;
 import io.nonet.topology.Topology;
 import java.math.BigDecimal;
 import java.time.Duration;

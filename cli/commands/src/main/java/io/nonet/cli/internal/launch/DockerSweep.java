@@ -1,7 +1,7 @@
 package io.nonet.cli.internal.launch;
 
-import io.nonet.cli.internal.command.NameOption;
 import io.nonet.cli.internal.command.HumanText;
+import io.nonet.cli.internal.command.NameOption;
 import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Lease;
 import io.nonet.cluster.internal.Project;

@@ -1,12 +1,12 @@
 package io.nonet.cli.internal.launch;
 
-import io.nonet.cli.internal.command.NameOption;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.cli.internal.command.CliCommand.ClusterCommand;
 import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.cli.internal.command.HumanText;
+import io.nonet.cli.internal.command.NameOption;
 import io.nonet.cli.internal.command.Table;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
@@ -66,9 +66,7 @@ public final class DoctorCommand extends ClusterCommand {
         Project project = new Project(context.workingDirectory());
         if (project.find(engine, name).isPresent()) {
             return new Finding(
-                    "name",
-                    Kind.NOTE,
-                    "%s is in use; see nonet status%s".formatted(name, NameOption.of(name)));
+                    "name", Kind.NOTE, "%s is in use; see nonet status%s".formatted(name, NameOption.of(name)));
         }
         return engine.find(name)
                 .map(other -> new Finding(

@@ -1,19 +1,19 @@
 package io.nonet.cli.internal.launch;
 
-import io.nonet.cli.internal.command.NameOption;
-import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.cli.internal.command.HumanText;
+import io.nonet.cli.internal.command.NameOption;
 import io.nonet.cli.internal.fault.FaultCommand;
 import io.nonet.cli.internal.fault.NoRepair;
 import io.nonet.cli.internal.fault.OperatorCommand;
+import io.nonet.cli.internal.host.InterruptHandler;
 import io.nonet.cli.internal.use.ClusterStatus;
-import io.nonet.cluster.internal.launch.ExistingClusters;
 import io.nonet.cluster.internal.Lease;
 import io.nonet.cluster.internal.ProvisionedCluster;
+import io.nonet.cluster.internal.launch.ExistingClusters;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.operator.Operator;
 import io.nonet.operator.internal.NodeWords;
-import io.nonet.cli.internal.host.InterruptHandler;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

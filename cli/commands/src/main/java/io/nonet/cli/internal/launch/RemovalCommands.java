@@ -1,10 +1,11 @@
 package io.nonet.cli.internal.launch;
 
-import io.nonet.cli.internal.command.NameOption;
 import io.nonet.cli.internal.command.CliCommand;
 import io.nonet.cli.internal.command.CliCommand.ClusterCommand;
 import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.cli.internal.command.HumanText;
+import io.nonet.cli.internal.command.NameOption;
+import io.nonet.cli.internal.host.InterruptHandler;
 import io.nonet.cli.internal.record.ClusterRuns;
 import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Project;
@@ -13,7 +14,6 @@ import io.nonet.cluster.internal.Provisioner.Leftover;
 import io.nonet.digitalocean.internal.RunId;
 import io.nonet.digitalocean.internal.api.ApiAccess;
 import io.nonet.docker.internal.DockerProvisioner;
-import io.nonet.cli.internal.host.InterruptHandler;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,10 @@
 package io.nonet.cli.internal.launch;
 
-import io.nonet.observe.files.internal.RunFileException;
-import io.nonet.observe.Verdict;
-import io.nonet.cluster.internal.RunRecord;
 import io.nonet.cli.internal.command.Terminal;
+import io.nonet.cluster.internal.RunRecord;
+import io.nonet.observe.Verdict;
+import io.nonet.observe.files.internal.RunFileException;
+
 /** Ends the record of a run for a command. */
 public final class RunVerdict {
     private RunVerdict() {}

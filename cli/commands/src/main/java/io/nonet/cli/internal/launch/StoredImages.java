@@ -1,9 +1,9 @@
 package io.nonet.cli.internal.launch;
 
-import io.nonet.docker.internal.ImageArchive;
 import io.nonet.cli.internal.command.HumanText;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
+import io.nonet.docker.internal.ImageArchive;
 import io.nonet.docker.internal.ImageStore;
 import io.nonet.docker.internal.ImageStore.State;
 import io.nonet.docker.internal.ImageStore.Stored;

@@ -1,10 +1,10 @@
 package io.nonet.cli.internal.operate;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cli.internal.command.ExitCode;
+import io.nonet.cli.internal.host.InputFile;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.operator.Operator;
 import io.nonet.operator.internal.NodeWords;
-import io.nonet.cli.internal.host.InputFile;
 import io.nonet.topology.Agent;
 import java.nio.file.Files;
 import java.nio.file.Path;

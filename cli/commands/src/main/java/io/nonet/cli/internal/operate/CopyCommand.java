@@ -1,13 +1,13 @@
 package io.nonet.cli.internal.operate;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cli.internal.fault.OperatorCommand;
-import io.nonet.support.internal.FileErrors;
+import io.nonet.cli.internal.host.InputFile.WrongFileException;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.operator.Operator;
 import io.nonet.operator.internal.NodeWords;
-import io.nonet.cli.internal.host.InputFile.WrongFileException;
+import io.nonet.support.internal.FileErrors;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

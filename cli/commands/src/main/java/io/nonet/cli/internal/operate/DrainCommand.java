@@ -1,9 +1,9 @@
 package io.nonet.cli.internal.operate;
 
-import io.nonet.cli.internal.command.NameOption;
-import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cli.internal.command.ExitCode;
+import io.nonet.cli.internal.command.NameOption;
 import io.nonet.cli.internal.fault.OperatorCommand;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.operator.Operator;
 import io.nonet.operator.internal.NodeWords;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.nonet.cli.internal.operate;
 
-import io.nonet.cluster.internal.snapshot.ClusterSnapshots;
 import io.nonet.cli.internal.command.CliCommand;
 import io.nonet.cluster.Snapshots;
+import io.nonet.cluster.internal.snapshot.ClusterSnapshots;
 import io.nonet.operator.Operator;
 import io.nonet.topology.Agent;
 import java.nio.file.Files;
@@ -47,7 +47,9 @@ public final class SnapshotCommand extends CliCommand {
             if (Files.exists(folder) && !Files.isDirectory(folder)) {
                 throw wrong("FOLDER: " + folder + " is a file");
             }
-            if (!force && Stream.of(Agent.values()).anyMatch(agent -> Files.exists(ClusterSnapshots.file(folder, agent)))) {
+            if (!force
+                    && Stream.of(Agent.values())
+                            .anyMatch(agent -> Files.exists(ClusterSnapshots.file(folder, agent)))) {
                 throw wrong(folder + " has snapshots already; choose another folder, or replace them with --force");
             }
         }

@@ -1,12 +1,12 @@
 package io.nonet.cli.internal.operate;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cli.internal.fault.NoRepair;
 import io.nonet.cli.internal.fault.OperatorCommand;
+import io.nonet.cli.internal.host.InterruptHandler;
 import io.nonet.cluster.NotReadyException;
 import io.nonet.cluster.internal.SoleUse;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.operator.Operator;
-import io.nonet.cli.internal.host.InterruptHandler;
 import picocli.CommandLine.Mixin;
 
 /** A command that has the cluster to itself while it runs. */

@@ -1,10 +1,10 @@
 package io.nonet.cli.internal.operate;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cli.internal.command.HumanText;
+import io.nonet.cli.internal.host.InterruptHandler;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.operator.Operator;
 import io.nonet.operator.internal.NodeWords;
-import io.nonet.cli.internal.host.InterruptHandler;
 import io.nonet.topology.Agent;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.Versions;

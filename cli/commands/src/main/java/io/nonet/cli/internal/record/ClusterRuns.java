@@ -1,19 +1,19 @@
 package io.nonet.cli.internal.record;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cli.internal.command.CliContext;
-import io.nonet.cluster.internal.launch.ExistingClusters;
 import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.LaunchedTopology;
 import io.nonet.cluster.internal.Lease;
 import io.nonet.cluster.internal.Project;
 import io.nonet.cluster.internal.ProvisionedCluster;
 import io.nonet.cluster.internal.Provisioner;
+import io.nonet.cluster.internal.launch.ExistingClusters;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.internal.KeptRun;
 import io.nonet.reports.RunIndex;
-import io.nonet.reports.model.internal.KnownRuns;
 import io.nonet.reports.model.RunReader;
+import io.nonet.reports.model.internal.KnownRuns;
 import io.nonet.topology.Topology;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -87,7 +87,7 @@ public final class ClusterRuns {
             Optional<KeptRun> current = found.flatMap(ClusterRuns::runOf);
             if (current.isPresent() && Files.isSameFile(current.get().folder(), run.folder())) {
                 RunningCluster cluster = clusters.open(found.orElseThrow(), Timeline.start(context.clock()));
-new Gathering(run, cluster, cluster.provisioner(), cluster.directory(), cluster.machines()).save();
+                new Gathering(run, cluster, cluster.provisioner(), cluster.directory(), cluster.machines()).save();
             }
         } catch (IOException | RuntimeException e) {
             warnOfLogs(context, e);

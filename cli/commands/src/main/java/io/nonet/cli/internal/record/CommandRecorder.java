@@ -1,14 +1,13 @@
 package io.nonet.cli.internal.record;
 
-import java.util.function.Function;
-import io.nonet.cluster.internal.Machines;
-import io.nonet.cluster.internal.ClusterDirectory;
-import io.nonet.cluster.internal.Provisioner;
 import io.nonet.cli.internal.command.CliCommand;
 import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cli.internal.command.SecretMask;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.internal.ProvisionedCluster;
+import io.nonet.cluster.internal.Provisioner;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Observation.CommandEnded;
 import io.nonet.observe.Observation.CommandInput;
@@ -17,12 +16,12 @@ import io.nonet.observe.Observation.Request;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.RunFolder;
 import io.nonet.observe.Timeline;
-import io.nonet.support.internal.FileErrors;
-import io.nonet.observe.internal.KeptRun;
 import io.nonet.observe.files.internal.OwnerOnly;
-import io.nonet.observe.internal.RunFile;
 import io.nonet.observe.files.internal.RunFileException;
+import io.nonet.observe.internal.KeptRun;
+import io.nonet.observe.internal.RunFile;
 import io.nonet.observe.internal.RunFileReader;
+import io.nonet.support.internal.FileErrors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -91,14 +91,25 @@ public final class CommandRecorder {
      *
      * @param inputs see {@link CliCommand#inputs}
      */
-    public void connected(ProvisionedCluster found, Cluster cluster, Provisioner provisioner, ClusterDirectory directory, Machines machines, List<String> inputs) {
+    public void connected(
+            ProvisionedCluster found,
+            Cluster cluster,
+            Provisioner provisioner,
+            ClusterDirectory directory,
+            Machines machines,
+            List<String> inputs) {
         if (!UNRECORDED.contains(words.get(0))) {
             record(found, cluster, provisioner, directory, machines, inputs);
         }
     }
 
     /** Starts the record of {@code nonet up} once it turns to its jobs. Returns the folder of the cluster's run, if it has one. */
-    public Optional<RunFolder> startsJobs(ProvisionedCluster found, Cluster cluster, Provisioner provisioner, ClusterDirectory directory, Machines machines) {
+    public Optional<RunFolder> startsJobs(
+            ProvisionedCluster found,
+            Cluster cluster,
+            Provisioner provisioner,
+            ClusterDirectory directory,
+            Machines machines) {
         record(found, cluster, provisioner, directory, machines, List.of());
         return ClusterRuns.runOf(found).map(kept -> RunFolder.of(kept.folder()));
     }
@@ -138,7 +149,13 @@ public final class CommandRecorder {
         }
     }
 
-    private void record(ProvisionedCluster found, Cluster cluster, Provisioner provisioner, ClusterDirectory directory, Machines machines, List<String> inputs) {
+    private void record(
+            ProvisionedCluster found,
+            Cluster cluster,
+            Provisioner provisioner,
+            ClusterDirectory directory,
+            Machines machines,
+            List<String> inputs) {
         Optional<KeptRun> run = ClusterRuns.runOf(found);
         if (run.isEmpty()) {
             return;
@@ -154,7 +171,13 @@ public final class CommandRecorder {
         }
     }
 
-    private synchronized void begin(KeptRun run, Cluster cluster, Provisioner provisioner, ClusterDirectory directory, Machines machines, List<String> inputs) {
+    private synchronized void begin(
+            KeptRun run,
+            Cluster cluster,
+            Provisioner provisioner,
+            ClusterDirectory directory,
+            Machines machines,
+            List<String> inputs) {
         if (this.run != null) {
             return;
         }

@@ -1,6 +1,5 @@
 package io.nonet.cli.internal.record;
 
-
 import java.util.List;
 
 /**
@@ -8,5 +7,4 @@ import java.util.List;
  *
  * @param notes how the replay differs from what happened, in sentences; the text has them as comments
  */
-public record Export(String text, List<String> notes) {
-}
+public record Export(String text, List<String> notes) {}

@@ -1,22 +1,27 @@
 package io.nonet.cli.internal.record;
 
-import java.util.Optional;
-import java.util.List;
-import io.nonet.support.internal.Implementations;
-import java.util.ServiceLoader;
-import java.nio.file.Path;
-import io.nonet.topology.Topology;
 import io.nonet.observe.Observation.CommandCalled;
+import io.nonet.support.internal.Implementations;
+import io.nonet.topology.Topology;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.ServiceLoader;
+
 /** Turns the record of a kept cluster into a script or a test. The module nonet-export implements it. */
 public interface Exporter {
-static Exporter installed() { return Implementations.of(Exporter.class, "nonet-export"); }
+    static Exporter installed() {
+        return Implementations.of(Exporter.class, "nonet-export");
+    }
 
-/** The call of an operator that a command line stands for, as data; empty if it is no such command, or the export is not installed. */
-static Optional<CommandCalled> callOf(List<String> words, Topology topology) {
-return ServiceLoader.load(Exporter.class, Exporter.class.getClassLoader()).findFirst().flatMap(exporter -> exporter.call(words, topology));
-}
+    /** The call of an operator that a command line stands for, as data; empty if it is no such command, or the export is not installed. */
+    static Optional<CommandCalled> callOf(List<String> words, Topology topology) {
+        return ServiceLoader.load(Exporter.class, Exporter.class.getClassLoader())
+                .findFirst()
+                .flatMap(exporter -> exporter.call(words, topology));
+    }
 
-Optional<CommandCalled> call(List<String> words, Topology topology);
+    Optional<CommandCalled> call(List<String> words, Topology topology);
 
     /**
      * A script for a POSIX shell.

@@ -1,12 +1,12 @@
 package io.nonet.cli.internal.record;
 
-import io.nonet.cluster.internal.Machines;
-import io.nonet.cluster.internal.ClusterDirectory;
-import io.nonet.cluster.internal.Provisioner;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.Machines;
+import io.nonet.cluster.internal.Provisioner;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Observation.NodeState;
 import io.nonet.observe.Observation.Phase;

@@ -1,9 +1,10 @@
 package io.nonet.cli.internal.record;
 
-import java.util.List;
-import java.nio.file.Path;
-import io.nonet.observe.Observation.CommandCalled.Invocation;
 import io.nonet.observe.Observation.CommandCalled.Argument;
+import io.nonet.observe.Observation.CommandCalled.Invocation;
+import java.nio.file.Path;
+import java.util.List;
+
 /** The names of the steps by which a record keeps a job, and from which an export writes it. */
 public final class JobCalls {
     public static final String COMPLETES = "runBatchJob";
@@ -21,7 +22,6 @@ public final class JobCalls {
 
     /** A job that gets healthy. */
     public static final String STAYS = "runServiceJob";
-
 
     private JobCalls() {}
 

@@ -1,10 +1,10 @@
 package io.nonet.cli.internal.record;
 
-import io.nonet.cluster.internal.ClusterDirectory;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.nonet.cli.internal.command.SecretMask;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.observe.Observation.CommandOutput;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Redaction;
@@ -66,8 +66,7 @@ public final class OutputTail {
         try {
             Redaction redaction = Redaction.of(directory.secrets());
             StoredValues.lend(
-                    directory,
-                    stored -> cluster.timeline().record(masked(node, command, exitCode, stored, redaction)));
+                    directory, stored -> cluster.timeline().record(masked(node, command, exitCode, stored, redaction)));
         } catch (IOException e) {
             cluster.timeline().record(Step.warning("the output on " + node + " cannot be masked, so it is left out"));
         }

@@ -1,8 +1,8 @@
 package io.nonet.cli.internal.record;
 
 import io.nonet.cli.internal.command.SecretMask;
-import io.nonet.observe.internal.LoggedEvent;
 import io.nonet.observe.files.internal.OwnerOnly;
+import io.nonet.observe.internal.LoggedEvent;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -1,18 +1,17 @@
 package io.nonet.cli.internal.settings;
 
-import java.util.Optional;
 import io.nonet.topology.Topology;
+import java.util.Optional;
+
 /** The options that all commands share which run something on a cluster. */
 public final class RunKeys {
     public static final Key SEED = Key.text(
             "seed", "N", "The seed for everything random, a whole number. Default: a random one, which is printed.");
 
-
     public static final Key CLUSTER = Key.text(
             "cluster",
             "NAME",
             "REMOVES EVERYTHING in this existing cluster, after a backup, and runs on it. Default: launch new ones.");
-
 
     private RunKeys() {}
 

@@ -121,7 +121,8 @@ public record Settings(Map<String, Setting> byName) {
         try {
             return text(key).map(Long::parseLong);
         } catch (NumberFormatException e) {
-            throw WrongSettingException.wrong(key, "expected a whole number, found '" + text(key).orElse("") + "'");
+            throw WrongSettingException.wrong(
+                    key, "expected a whole number, found '" + text(key).orElse("") + "'");
         }
     }
 
@@ -130,7 +131,8 @@ public record Settings(Map<String, Setting> byName) {
                 .map(text -> Stream.of(type.getEnumConstants())
                         .filter(value -> Key.word(value).equalsIgnoreCase(text))
                         .findFirst()
-                        .orElseThrow(() -> WrongSettingException.wrong(key, 
+                        .orElseThrow(() -> WrongSettingException.wrong(
+                                key,
                                 "expected one of " + String.join(", ", key.choices()) + ", found '" + text + "'")));
     }
 

@@ -1,7 +1,5 @@
 package io.nonet.cli.internal.settings;
 
-import io.nonet.topology.profiles.internal.FolderReader;
-import io.nonet.topology.profiles.internal.AgentProfiles;
 import static io.nonet.cli.internal.settings.TopologyKeys.ACL;
 import static io.nonet.cli.internal.settings.TopologyKeys.ALLOW;
 import static io.nonet.cli.internal.settings.TopologyKeys.BINARIES;
@@ -20,24 +18,25 @@ import static io.nonet.cli.internal.settings.TopologyKeys.OFFLINE;
 import static io.nonet.cli.internal.settings.TopologyKeys.PLAIN_API;
 import static io.nonet.cli.internal.settings.TopologyKeys.VAULT;
 
-import io.nonet.cluster.internal.VersionCheck;
 import io.nonet.cli.internal.host.Host;
 import io.nonet.cli.internal.host.InputFile;
-import io.nonet.scenarios.workload.JobFile;
+import io.nonet.cluster.internal.VersionCheck;
 import io.nonet.jobs.internal.parse.JobSource;
+import io.nonet.scenarios.workload.JobFile;
 import io.nonet.topology.Agent;
 import io.nonet.topology.ConfigurationFile;
 import io.nonet.topology.Layout;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.NodeVersion;
 import io.nonet.topology.Topology;
-import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.Versions;
 import io.nonet.topology.file.TopologyFile;
-import io.nonet.topology.names.internal.AllowList;
 import io.nonet.topology.internal.LeftOutSettings;
 import io.nonet.topology.internal.LikeSummary;
+import io.nonet.topology.names.internal.AllowList;
+import io.nonet.topology.profiles.internal.AgentProfiles;
+import io.nonet.topology.profiles.internal.FolderReader;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -203,18 +202,24 @@ public final class TopologyChoice {
     /** Checks that a running cluster is offline, or allows hosts, if the command line asks for that. */
     public void requireEgress(Topology running) {
         if (offline && !running.offline()) {
-            throw WrongSettingException.wrong(OFFLINE, "cluster " + running.name() + " is not offline; launch one with ./nonet up --offline");
+            throw WrongSettingException.wrong(
+                    OFFLINE, "cluster " + running.name() + " is not offline; launch one with ./nonet up --offline");
         }
         List<String> lacking = offline ? List.of() : AllowList.lacking(allowed(), running.allow());
         if (!lacking.isEmpty()) {
-            throw WrongSettingException.wrong(ALLOW, "cluster " + running.name() + " does not allow that; launch one with ./nonet up --allow "
-                    + String.join(" --allow ", lacking));
+            throw WrongSettingException.wrong(
+                    ALLOW,
+                    "cluster " + running.name() + " does not allow that; launch one with ./nonet up --allow "
+                            + String.join(" --allow ", lacking));
         }
     }
 
     private List<String> allowed() {
         try {
-            return Topology.builder().allow(settings.texts(ALLOW).toArray(String[]::new)).build().allow();
+            return Topology.builder()
+                    .allow(settings.texts(ALLOW).toArray(String[]::new))
+                    .build()
+                    .allow();
         } catch (TopologyException e) {
             throw WrongSettingException.wrong(ALLOW, "expected " + e.expected() + ", found " + e.found());
         }
@@ -222,9 +227,7 @@ public final class TopologyChoice {
 
     /** Skips the summary and the validation of the agents' files, for a cluster that runs already. */
     public void passOverAgentsFiles() {
-        inFile().or(() -> derived)
-                .flatMap(each -> AgentProfiles.of(each))
-                .ifPresent(like -> told.add(like.folder()));
+        inFile().or(() -> derived).flatMap(each -> AgentProfiles.of(each)).ifPresent(like -> told.add(like.folder()));
     }
 
     /** Checks that the command line asks for no new cluster, since this option chooses a running one. */
@@ -437,7 +440,8 @@ public final class TopologyChoice {
     /** @param inFile values for templates, over which those of the options win */
     private Optional<Topology> derive(List<String> inFile) {
         return settings.path(LIKE)
-                .map(folder -> FolderReader.installed().read(host.folder().resolve(folder), folder.toString(), likeVars(inFile)));
+                .map(folder -> FolderReader.installed()
+                        .read(host.folder().resolve(folder), folder.toString(), likeVars(inFile)));
     }
 
     private List<String> likeVars(List<String> inFile) {
@@ -481,14 +485,15 @@ public final class TopologyChoice {
                 name,
                 text,
                 files,
-                like -> derived.or(() ->
-                        like.map(named -> FolderReader.installed().read(path.resolveSibling(named), named, likeVars(values)))));
+                like -> derived.or(() -> like.map(
+                        named -> FolderReader.installed().read(path.resolveSibling(named), named, likeVars(values)))));
         return new ReadFile(path, name, topology, keys, isNamed && !keys.contains("jobs"));
     }
 
     private Versions buildOwnImage(Path folder) {
         if (!Files.isDirectory(folder)) {
-            throw WrongSettingException.wrong(BINARIES, "expected a folder with consul, nomad or both, found " + folder);
+            throw WrongSettingException.wrong(
+                    BINARIES, "expected a folder with consul, nomad or both, found " + folder);
         }
         Optional<String> ofConsul = versionInOwnImage(Agent.CONSUL);
         Optional<String> ofNomad = versionInOwnImage(Agent.NOMAD);
@@ -502,7 +507,9 @@ public final class TopologyChoice {
                 ? file.map(found -> versions(agent, found.topology())).orElse(List.of())
                 : given(agent);
         if (versions.size() > 1 || versions.stream().anyMatch(version -> version.contains("="))) {
-            throw WrongSettingException.wrong(key(agent), "expected one version for all nodes, since --binaries is given, found "
+            throw WrongSettingException.wrong(
+                    key(agent),
+                    "expected one version for all nodes, since --binaries is given, found "
                             + String.join(", ", versions));
         }
         return versions.stream().findFirst();

@@ -10,7 +10,6 @@ public final class TopologyKeys {
             "stand-ins",
             "Test the job file without the application: a small server runs in place of each task, and missing values get placeholders. Implies --offline.");
 
-
     public static final Key CONFIG =
             Key.text("config", "FILE", "A topology file (YAML). Default: nonet.yaml in this folder, if there is one.");
 

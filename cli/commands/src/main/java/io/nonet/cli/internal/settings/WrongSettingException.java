@@ -1,6 +1,7 @@
 package io.nonet.cli.internal.settings;
 
 import io.nonet.support.internal.WrongInput;
+
 /** The value of a key is wrong, or does not go with another. */
 public final class WrongSettingException extends RuntimeException implements WrongInput {
     private static final long serialVersionUID = 1L;
@@ -18,6 +19,8 @@ public final class WrongSettingException extends RuntimeException implements Wro
         return key;
     }
 
-/** The exception for a problem with the value of a key; the message begins with its option. */
-public static WrongSettingException wrong(Key key, String problem) { return new WrongSettingException(key, key.option() + ": " + problem); }
+    /** The exception for a problem with the value of a key; the message begins with its option. */
+    public static WrongSettingException wrong(Key key, String problem) {
+        return new WrongSettingException(key, key.option() + ": " + problem);
+    }
 }

@@ -1,16 +1,17 @@
 package io.nonet.cli.internal.test;
 
-import org.jspecify.annotations.Nullable;
-import java.util.List;
-import java.nio.file.Path;
-import java.io.IOException;
-import java.io.File;
-import io.nonet.cli.internal.host.UserShell;
-import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.cli.internal.use.TargetAgents;
-import io.nonet.cli.internal.use.AgentBinaries;
 import io.nonet.cli.internal.command.CliContext;
+import io.nonet.cli.internal.host.UserShell;
+import io.nonet.cli.internal.use.AgentBinaries;
+import io.nonet.cli.internal.use.TargetAgents;
+import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.running.RunningCluster;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 /** Runs a user's own check in a shell that is connected to a cluster. */
 public final class CheckShell {
     private final CliContext context;

@@ -1,6 +1,5 @@
 package io.nonet.cli.internal.test;
 
-import io.nonet.cli.internal.record.Exporter;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNullElse;
 
@@ -8,21 +7,22 @@ import io.nonet.cli.internal.command.CliCommand;
 import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.cli.internal.command.Terminal;
-import io.nonet.cli.internal.record.Export;
+import io.nonet.cli.internal.host.InputFile.WrongFileException;
 import io.nonet.cli.internal.record.ClusterRuns;
-import io.nonet.support.internal.FileErrors;
+import io.nonet.cli.internal.record.Export;
+import io.nonet.cli.internal.record.Exporter;
+import io.nonet.observe.files.internal.RunFileException;
 import io.nonet.observe.internal.OutputFile;
 import io.nonet.observe.internal.OutputFile.ForeignFileException;
 import io.nonet.observe.internal.OutputFormat;
-import io.nonet.observe.files.internal.RunFileException;
 import io.nonet.observe.internal.SummaryFile;
-import io.nonet.cli.internal.host.InputFile.WrongFileException;
 import io.nonet.reports.ReportFormat;
 import io.nonet.reports.RunIndex;
 import io.nonet.reports.internal.Comparison;
-import io.nonet.reports.model.internal.KnownRuns;
 import io.nonet.reports.model.RunReader;
 import io.nonet.reports.model.RunReport;
+import io.nonet.reports.model.internal.KnownRuns;
+import io.nonet.support.internal.FileErrors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

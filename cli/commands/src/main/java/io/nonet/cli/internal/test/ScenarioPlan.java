@@ -1,21 +1,20 @@
 package io.nonet.cli.internal.test;
 
-import io.nonet.cli.internal.settings.WrongSettingException;
-import io.nonet.topology.profiles.internal.AgentProfiles;
 import io.nonet.cli.internal.command.CliContext;
+import io.nonet.cli.internal.settings.TopologyChoice;
+import io.nonet.cli.internal.settings.TopologyKeys;
+import io.nonet.cli.internal.settings.WrongSettingException;
 import io.nonet.cli.internal.test.UpgradeOptions.Upgrades;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.junit.Needs;
 import io.nonet.junit.annotations.internal.ScenarioDescription;
-import io.nonet.cli.internal.settings.TopologyChoice;
-import io.nonet.cli.internal.settings.TopologyKeys;
 import io.nonet.topology.ClientSettings;
 import io.nonet.topology.NodeSpec;
-import io.nonet.topology.versions.internal.Release;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
-import io.nonet.topology.Topology;
 import io.nonet.topology.names.internal.ComponentNames;
+import io.nonet.topology.profiles.internal.AgentProfiles;
+import io.nonet.topology.versions.internal.Release;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,7 +43,8 @@ record ScenarioPlan(Topology topology, Optional<Upgrades> upgrades, List<String>
             return new ScenarioPlan(topology, Optional.empty(), options.words(topology));
         }
         if (options.binaries().isPresent()) {
-            throw WrongSettingException.wrong(TopologyKeys.BINARIES, 
+            throw WrongSettingException.wrong(
+                    TopologyKeys.BINARIES,
                     "expected without scenario " + scenario.name() + ", which upgrades between released versions");
         }
         Upgrades upgrades = upgrade.choose(topology(scenario, options, context), options, context);

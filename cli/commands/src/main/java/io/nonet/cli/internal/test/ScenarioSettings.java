@@ -1,8 +1,8 @@
 package io.nonet.cli.internal.test;
 
-import io.nonet.cli.internal.settings.RunKeys;
 import io.nonet.cli.internal.command.HumanText;
 import io.nonet.cli.internal.command.KeyOptions;
+import io.nonet.cli.internal.settings.RunKeys;
 import io.nonet.cluster.Keep;
 import java.nio.file.Path;
 import java.util.List;

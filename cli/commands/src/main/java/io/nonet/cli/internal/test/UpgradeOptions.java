@@ -4,13 +4,13 @@ import static java.util.Objects.requireNonNull;
 
 import io.nonet.cli.internal.command.CliCommand.CommandOptions;
 import io.nonet.cli.internal.command.CliContext;
-import io.nonet.cluster.internal.VersionCheck;
 import io.nonet.cli.internal.settings.TopologyChoice;
+import io.nonet.cluster.internal.VersionCheck;
 import io.nonet.topology.Agent;
-import io.nonet.topology.versions.internal.Release;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.Versions;
+import io.nonet.topology.versions.internal.Release;
 import io.nonet.topology.versions.internal.UpgradeRules;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,9 +1,5 @@
 package io.nonet.cli.internal.up;
 
-import io.nonet.cli.internal.command.NameOption;
-import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.cli.internal.settings.Settings;
-import io.nonet.topology.settings.internal.ConfigurationFiles;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cli.internal.command.CliCommand;
@@ -11,11 +7,16 @@ import io.nonet.cli.internal.command.CliCommand.ClusterCommand;
 import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.cli.internal.command.HelpGroups;
 import io.nonet.cli.internal.command.HumanText;
+import io.nonet.cli.internal.command.NameOption;
 import io.nonet.cli.internal.dashboard.DashboardCommand;
+import io.nonet.cli.internal.host.InputFile;
 import io.nonet.cli.internal.launch.CloudLaunch;
 import io.nonet.cli.internal.launch.Launch;
 import io.nonet.cli.internal.launch.ProviderOption;
 import io.nonet.cli.internal.launch.TopologyOptions;
+import io.nonet.cli.internal.settings.Settings;
+import io.nonet.cli.internal.settings.TopologyChoice;
+import io.nonet.cli.internal.settings.TopologyKeys;
 import io.nonet.cli.internal.use.ClusterStatus;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Keep;
@@ -23,20 +24,18 @@ import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Lease;
 import io.nonet.cluster.internal.Project;
 import io.nonet.cluster.internal.ProvisionedCluster;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.digitalocean.internal.Binaries;
 import io.nonet.digitalocean.internal.Quote;
 import io.nonet.jobs.internal.KeptData;
-import io.nonet.cli.internal.settings.TopologyChoice;
-import io.nonet.cli.internal.settings.TopologyKeys;
-import io.nonet.cli.internal.host.InputFile;
 import io.nonet.jobs.internal.prepare.EnvoyImages;
 import io.nonet.topology.Agent;
 import io.nonet.topology.ConfigurationFile;
-import io.nonet.topology.versions.internal.Release;
-import io.nonet.topology.Topology;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.file.TopologyFile;
+import io.nonet.topology.settings.internal.ConfigurationFiles;
+import io.nonet.topology.versions.internal.Release;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -151,7 +150,9 @@ public final class UpCommand extends CliCommand {
 
     private @Nullable TopologyChoice choice;
 
-public UpCommand(UpJobs jobOptions) { this.jobOptions = jobOptions; }
+    public UpCommand(UpJobs jobOptions) {
+        this.jobOptions = jobOptions;
+    }
 
     @Override
     protected void arrangeHelp(CommandLine line) {
@@ -162,9 +163,7 @@ public UpCommand(UpJobs jobOptions) { this.jobOptions = jobOptions; }
                 .add(
                         "The cluster",
                         "--config --no-config --consul-config --nomad-config --binaries --no-consul --no-nomad --acl --connect --vault --plain-api --allow --offline --client-disks")
-                .add(
-                        "Jobs, and what they need",
-                        jobOptions.options())
+                .add("Jobs, and what they need", jobOptions.options())
                 .add("On DigitalOcean", "--on --region --size --max-cost --yes --ttl --operator")
                 .add("The launch and its output", "--wait --keep --json --debug")
                 .arrangeOptions(line);
@@ -176,17 +175,22 @@ public UpCommand(UpJobs jobOptions) { this.jobOptions = jobOptions; }
         require("--wait", limit, LONGEST_WAIT);
         CloudLaunch.OPTIONS.forEach(provider::requireCloudFor);
         Optional<String> binaries = options.settings().text(TopologyKeys.BINARIES);
-        Settings given = binaries.filter(provider::isWord).isPresent() ? options.settings().without(List.of(TopologyKeys.BINARIES)) : options.settings();
-if (jobOptions.areGiven()) { choice = jobOptions.choose(given); } else { jobOptions.requireNoOptions(); choice = new TopologyChoice(context.host(), given); }
+        Settings given = binaries.filter(provider::isWord).isPresent()
+                ? options.settings().without(List.of(TopologyKeys.BINARIES))
+                : options.settings();
+        if (jobOptions.areGiven()) {
+            choice = jobOptions.choose(given);
+        } else {
+            jobOptions.requireNoOptions();
+            choice = new TopologyChoice(context.host(), given);
+        }
         Optional<ProvisionedCluster> running = jobOptions.areGiven() && !dryRun ? running() : Optional.empty();
         if (running.isPresent()) {
             context.clustersOf(running.get().name()).requireNotStopped(running.get());
             choice().passOverAgentsFiles();
         }
         Topology chosen = topology();
-        Optional<UpJobs.Read> jobs = jobOptions.areGiven()
-                ? Optional.of(jobOptions.read())
-                : Optional.empty();
+        Optional<UpJobs.Read> jobs = jobOptions.areGiven() ? Optional.of(jobOptions.read()) : Optional.empty();
         if (running.isPresent()) {
             requireLaunchedAs(chosen, running.get());
             return finish(running.get().name(), jobs);
@@ -196,7 +200,7 @@ if (jobOptions.areGiven()) { choice = jobOptions.choose(given); } else { jobOpti
             choice().listing().forEach(json ? terminal::say : terminal::print);
         }
         Optional<Topology> fitted = jobs.isPresent() ? jobs.get().fit(chosen) : Optional.of(chosen);
-        
+
         if (fitted.isEmpty() || dryRun) {
             jobs.ifPresent(all -> all.problems().forEach(terminal::say));
         }
@@ -215,8 +219,7 @@ if (jobOptions.areGiven()) { choice = jobOptions.choose(given); } else { jobOpti
                             .collect(Collectors.joining(", ")));
         }
         if (dryRun) {
-            jobs.ifPresent(all -> terminal.say("nonet: would start the jobs of "
-                    + String.join(", ", all.startable())));
+            jobs.ifPresent(all -> terminal.say("nonet: would start the jobs of " + String.join(", ", all.startable())));
             return jobs.map(UpJobs.Read::exitCode).orElse(ExitCode.OK);
         }
         KeptData.of(ClusterDirectory.of(context.workingDirectory(), topology.name()))
@@ -225,7 +228,7 @@ if (jobOptions.areGiven()) { choice = jobOptions.choose(given); } else { jobOpti
         if (topology.connect() && (topology.offline() || context.environment().containsKey(EnvoyImages.VARIABLE))) {
             try {
                 RunningCluster cluster = context.attach(topology.name());
-EnvoyImages.provide(cluster, cluster.machines());
+                EnvoyImages.provide(cluster, cluster.machines());
             } catch (EnvironmentUnusableException e) {
                 warn(List.of(String.valueOf(e.getMessage())));
             }
@@ -336,7 +339,8 @@ EnvoyImages.provide(cluster, cluster.machines());
         }
         context.host().buildImages(topology);
         warn(context.engine().get().warnings(topology));
-        return topology.withName(Launch.onDocker(context, topology, lifetime, limit, keep, repeatCommand(topology)).run(this::report));
+        return topology.withName(Launch.onDocker(context, topology, lifetime, limit, keep, repeatCommand(topology))
+                .run(this::report));
     }
 
     private void launchOnDigitalOcean(Topology topology, Binaries binaries) {

@@ -1,19 +1,18 @@
 package io.nonet.cli.internal.use;
 
-import io.nonet.cli.internal.command.NameOption;
-import io.nonet.cluster.internal.Machines;
-import io.nonet.cluster.internal.running.RunningCluster;
-
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cli.internal.command.HumanText;
+import io.nonet.cli.internal.command.NameOption;
 import io.nonet.cli.internal.command.Table;
-import io.nonet.cluster.internal.launch.ExistingClusters;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.internal.ProvisionedCluster;
+import io.nonet.cluster.internal.launch.ExistingClusters;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.observe.Timeline;
 import io.nonet.operator.internal.CheckedStatus;
 import io.nonet.operator.internal.CheckedStatus.AgentStatus;
@@ -49,7 +48,9 @@ public record ClusterStatus(CheckedStatus status, boolean throughTunnels) {
     /** The status of a cluster that has just become ready. */
     public static ClusterStatus ofReady(RunningCluster cluster, Instant expires) {
         return new ClusterStatus(
-                StatusCheck.ignoringFaults(cluster, NameOption.of(cluster.name())).ofReady(expires), isTunneled(cluster.machines()));
+                StatusCheck.ignoringFaults(cluster, NameOption.of(cluster.name()))
+                        .ofReady(expires),
+                isTunneled(cluster.machines()));
     }
 
     private static boolean isTunneled(Machines machines) {

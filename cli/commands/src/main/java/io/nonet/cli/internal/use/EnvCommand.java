@@ -1,12 +1,12 @@
 package io.nonet.cli.internal.use;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.cli.internal.command.CliCommand.ClusterCommand;
 import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.cli.internal.command.HumanText;
 import io.nonet.cluster.internal.ShellWord;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.operator.internal.NodeWords;
 import java.io.File;
 import java.nio.file.Path;
@@ -88,8 +88,9 @@ public final class EnvCommand extends ClusterCommand {
         // Fails if the certificates are missing, with a clearer message than that of consul or nomad.
         cluster.directory().read();
         TargetAgents agents = TargetAgents.of(cluster, node, warning -> warn(List.of(warning)));
-        Map<String, String> variables =
-                HoldTunnelsCommand.lastingAddresses(agents, context, cluster, cluster.directory()).variables(cluster, cluster.directory());
+        Map<String, String> variables = HoldTunnelsCommand.lastingAddresses(
+                        agents, context, cluster, cluster.directory())
+                .variables(cluster, cluster.directory());
         return new Change(variables, ClientVariables.NAMES, AgentBinaries.folder(context, cluster, agents));
     }
 

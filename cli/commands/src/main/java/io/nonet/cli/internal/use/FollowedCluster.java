@@ -1,12 +1,12 @@
 package io.nonet.cli.internal.use;
 
-import io.nonet.cli.internal.command.NameOption;
-import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cli.internal.command.CliContext;
-import io.nonet.cluster.internal.launch.ExistingClusters;
+import io.nonet.cli.internal.command.NameOption;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.Project;
 import io.nonet.cluster.internal.ProvisionedCluster;
+import io.nonet.cluster.internal.launch.ExistingClusters;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.observe.Timeline;
 import java.time.Duration;
 import java.util.Optional;
@@ -56,8 +56,7 @@ final class FollowedCluster {
         lookedAt = nanos();
         if (found.isEmpty() || found.get().machines().isEmpty()) {
             throw new EnvironmentUnusableException(
-                    "Cluster " + name + " was removed.",
-                    "Launch it again with ./nonet up" + NameOption.of(name) + ".");
+                    "Cluster " + name + " was removed.", "Launch it again with ./nonet up" + NameOption.of(name) + ".");
         }
         if (found.get().complete() && found.get().topology().isPresent()) {
             cluster = clusters.open(found.get(), Timeline.start(context.clock()));

@@ -1,21 +1,21 @@
 package io.nonet.cli.internal.use;
 
-import io.nonet.cli.internal.command.NameOption;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.cli.internal.command.CliCommand.ClusterCommand;
 import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.cli.internal.command.HumanText;
+import io.nonet.cli.internal.command.NameOption;
 import io.nonet.cli.internal.use.ServiceLookup.Instances;
 import io.nonet.cli.internal.use.ServiceLookup.Service;
 import io.nonet.client.internal.Json;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
-import io.nonet.jobs.internal.relay.Relay;
-import io.nonet.topology.Agent;
-import io.nonet.support.internal.NearestWord;
 import io.nonet.jobs.internal.relay.Forwarder;
+import io.nonet.jobs.internal.relay.Relay;
 import io.nonet.jobs.internal.relay.Target;
+import io.nonet.support.internal.NearestWord;
+import io.nonet.topology.Agent;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.LocalTime;

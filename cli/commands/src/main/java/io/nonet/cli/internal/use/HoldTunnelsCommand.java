@@ -1,9 +1,5 @@
 package io.nonet.cli.internal.use;
 
-import io.nonet.cli.internal.use.TargetAgents.AgentAddresses;
-import io.nonet.cluster.internal.Machine;
-import io.nonet.cluster.internal.ClusterDirectory;
-import io.nonet.cluster.internal.running.RunningCluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -12,14 +8,18 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.cli.internal.command.CliCommand.ClusterCommand;
 import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cli.internal.command.ExitCode;
+import io.nonet.cli.internal.use.TargetAgents.AgentAddresses;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.internal.ClusterDirectory;
+import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Owner;
 import io.nonet.cluster.internal.ProvisionedCluster;
 import io.nonet.cluster.internal.Waiting;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.digitalocean.internal.api.ApiAccess;
-import io.nonet.support.internal.FileErrors;
 import io.nonet.observe.files.internal.OwnerOnly;
+import io.nonet.support.internal.FileErrors;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.URI;
@@ -138,7 +138,8 @@ public final class HoldTunnelsCommand extends ClusterCommand {
      * @throws io.nonet.cluster.MachineException if a machine is down
      * @throws EnvironmentUnusableException if the tunnels do not open; the message has the output of the background process
      */
-    static TargetAgents.AgentAddresses open(CliContext context, Cluster cluster, ClusterDirectory directory, TargetAgents agents) {
+    static TargetAgents.AgentAddresses open(
+            CliContext context, Cluster cluster, ClusterDirectory directory, TargetAgents agents) {
         agents.requireUp();
         TunnelFile file = file(directory, agents);
         Path folder = directory.tunnels();
@@ -254,14 +255,13 @@ public final class HoldTunnelsCommand extends ClusterCommand {
         }
     }
 
-
     /** The agents' local addresses, valid even after this process has ended. */
-    static AgentAddresses lastingAddresses(TargetAgents agents, CliContext context, Cluster cluster, ClusterDirectory directory) {
+    static AgentAddresses lastingAddresses(
+            TargetAgents agents, CliContext context, Cluster cluster, ClusterDirectory directory) {
         if (!agents.machines().stream().allMatch(Machine::hasLastingPorts)) {
             return HoldTunnelsCommand.open(context, cluster, directory, agents);
         }
         agents.requireUp();
         return agents.addresses();
     }
-
 }

@@ -1,15 +1,15 @@
 package io.nonet.cli.internal.use;
 
-import io.nonet.cli.internal.command.NameOption;
-import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cli.internal.command.CliCommand;
 import io.nonet.cli.internal.command.CliCommand.ClusterCommand;
 import io.nonet.cli.internal.command.ExitCode;
+import io.nonet.cli.internal.command.NameOption;
+import io.nonet.cli.internal.host.StepPrinter;
 import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.docker.internal.ImageName;
 import io.nonet.jobs.internal.image.ClusterImages;
 import io.nonet.jobs.internal.image.MissingImageException;
-import io.nonet.cli.internal.host.StepPrinter;
 import io.nonet.topology.Driver;
 import io.nonet.topology.NodeSpec;
 import java.util.ArrayList;
@@ -67,7 +67,8 @@ public final class ImageCommand extends CliCommand {
                     .collect(Collectors.joining(", "));
             if (!off.isEmpty()) {
                 terminal.say("nonet: These clients are off, and got nothing: " + off);
-                terminal.say("  What to do: start them with nonet heal" + NameOption.of(name()) + ", and run this again.");
+                terminal.say(
+                        "  What to do: start them with nonet heal" + NameOption.of(name()) + ", and run this again.");
                 code = Math.max(code, ExitCode.FAILED);
             }
             return code;

@@ -1,8 +1,8 @@
 package io.nonet.cli.internal.use;
 
-import io.nonet.stream.internal.LostException;
 import io.nonet.jobs.internal.relay.Forwarder;
 import io.nonet.jobs.internal.relay.Target;
+import io.nonet.stream.internal.LostException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.time.Duration;

@@ -1,15 +1,15 @@
 package io.nonet.cli.internal.use;
 
-import io.nonet.cli.internal.command.NameOption;
-import io.nonet.cluster.internal.RepeatedWork;
 import io.nonet.cli.internal.command.CliCommand.ClusterCommand;
 import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.cli.internal.command.HumanText;
+import io.nonet.cli.internal.command.NameOption;
 import io.nonet.cli.internal.use.WriteLoad.Counts;
 import io.nonet.client.ApiException;
 import io.nonet.client.ClientException;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
+import io.nonet.cluster.internal.RepeatedWork;
 import io.nonet.topology.Agent;
 import java.time.Duration;
 import java.util.List;
@@ -134,7 +134,8 @@ public final class LoadCommand extends ClusterCommand {
     }
 
     private void requireSize(FollowedCluster cluster, Agent agent, LoadedStore store) {
-        if (cluster.now().machines().allOff().size() == cluster.now().machines().all().size()) {
+        if (cluster.now().machines().allOff().size()
+                == cluster.now().machines().all().size()) {
             throw new EnvironmentUnusableException(
                     "Cluster " + name() + " is stopped.", "Start it with ./nonet start" + NameOption.of(name()) + ".");
         }

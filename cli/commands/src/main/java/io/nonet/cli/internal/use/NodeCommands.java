@@ -1,17 +1,17 @@
 package io.nonet.cli.internal.use;
 
-import io.nonet.cli.internal.command.NameOption;
-import io.nonet.cluster.internal.Machines;
-import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cli.internal.command.CliCommand.ClusterCommand;
 import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cli.internal.command.ExitCode;
+import io.nonet.cli.internal.command.NameOption;
 import io.nonet.cli.internal.command.Terminal;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.internal.NamedNode;
 import io.nonet.cluster.internal.running.NodeResolver;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.digitalocean.internal.api.ApiAccess;
 import io.nonet.docker.internal.DockerProvisioner;
 import io.nonet.observe.Observation.CommandInput;
@@ -172,7 +172,9 @@ public final class NodeCommands {
             RunningCluster cluster = context.openEvenIfStopped(name());
             NodeWords given = NodeWords.of(words, cluster.topology());
             Map<String, Set<String>> wanted = new LinkedHashMap<>();
-            for (NamedNode node : new NodeResolver(cluster, cluster.directory(), cluster.procedure(), cluster.systems()::of).resolve(given.nodes())) {
+            for (NamedNode node : new NodeResolver(
+                            cluster, cluster.directory(), cluster.procedure(), cluster.systems()::of)
+                    .resolve(given.nodes())) {
                 wanted.computeIfAbsent(node.name(), key -> new LinkedHashSet<>())
                         .addAll(services(cluster.topology(), node, given.service()));
             }

@@ -1,23 +1,23 @@
 package io.nonet.cli.internal.use;
 
-import io.nonet.jobs.internal.model.JobReader;
-import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.client.ClientException;
 import io.nonet.client.consul.Consistency;
 import io.nonet.client.consul.ConsulClient;
 import io.nonet.client.consul.ServiceInstance;
 import io.nonet.client.nomad.NomadClient;
-import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.TimeoutRetry;
+import io.nonet.cluster.internal.running.AgentSystem;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.jobs.internal.discovery.Instance;
 import io.nonet.jobs.internal.discovery.NomadService;
+import io.nonet.jobs.internal.model.JobReader;
+import io.nonet.jobs.internal.relay.Target;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
-import io.nonet.jobs.internal.relay.Target;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,14 +1,14 @@
 package io.nonet.cli.internal.use;
 
-import io.nonet.cli.internal.command.NameOption;
-import io.nonet.cluster.internal.OwnServices;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cli.internal.command.HumanText;
+import io.nonet.cli.internal.command.NameOption;
 import io.nonet.cli.internal.command.Table;
 import io.nonet.cli.internal.use.ServiceLookup.Instances;
 import io.nonet.cli.internal.use.ServiceLookup.Service;
+import io.nonet.cluster.internal.OwnServices;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

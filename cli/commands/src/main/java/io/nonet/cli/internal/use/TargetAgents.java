@@ -1,13 +1,13 @@
 package io.nonet.cli.internal.use;
 
 import io.nonet.cli.internal.command.NameOption;
-import io.nonet.cluster.internal.Machines;
-import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Machine;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.operator.internal.SystemCheck;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
@@ -47,8 +47,7 @@ public record TargetAgents(Optional<Machine> consul, Optional<Machine> nomad, Op
          * without an agent reaches nothing. With ACLs they include the operator's tokens.
          */
         Map<String, String> variables(Cluster cluster, ClusterDirectory directory) {
-            Map<String, String> values =
-                    variables(cluster.topology(), directory, cluster::operatorToken);
+            Map<String, String> values = variables(cluster.topology(), directory, cluster::operatorToken);
             vault.ifPresent(uri -> {
                 values.put("VAULT_ADDR", uri.toString());
                 values.put("VAULT_CACERT", directory.ca().toString());
@@ -119,7 +118,8 @@ public record TargetAgents(Optional<Machine> consul, Optional<Machine> nomad, Op
                         .filter(Machine::isUp));
     }
 
-    private static Machine server(Cluster cluster, Machines clusterMachines, SystemCheck check, Consumer<String> warnings) {
+    private static Machine server(
+            Cluster cluster, Machines clusterMachines, SystemCheck check, Consumer<String> warnings) {
         Optional<NodeSpec> best = check.bestServer();
         if (best.isPresent()) {
             return clusterMachines.of(best.get());

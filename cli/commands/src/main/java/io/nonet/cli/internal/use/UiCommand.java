@@ -1,11 +1,11 @@
 package io.nonet.cli.internal.use;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cli.internal.command.CliCommand.ClusterCommand;
 import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.cluster.internal.Access;
 import io.nonet.cluster.internal.BrowserCertificate;
 import io.nonet.cluster.internal.ShellWord;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.topology.Agent;
 import java.net.URI;
 import java.nio.file.Path;
@@ -40,7 +40,8 @@ public final class UiCommand extends ClusterCommand {
     @Override
     public Integer call() {
         RunningCluster cluster = context.open(name());
-        TargetAgents.AgentAddresses agents = HoldTunnelsCommand.lastingAddresses(TargetAgents.of(cluster, null), context, cluster, cluster.directory());
+        TargetAgents.AgentAddresses agents = HoldTunnelsCommand.lastingAddresses(
+                TargetAgents.of(cluster, null), context, cluster, cluster.directory());
         Map<Agent, URI> web = new EnumMap<>(Agent.class);
         agents.consul().ifPresent(api -> web.put(Agent.CONSUL, api.resolve(PATH)));
         agents.nomad().ifPresent(api -> web.put(Agent.NOMAD, api.resolve(PATH)));
@@ -51,15 +52,13 @@ public final class UiCommand extends ClusterCommand {
         Path file = cluster.directory().writePkcs12(certificate.file());
         String shown = password == null ? certificate.password() : "(the one you gave)";
         web.forEach((agent, address) -> terminal.print("%-13s%s".formatted(agent.title(), address)));
-        instructions(cluster.name(), file, cluster.directory().ca(), shown)
-                .forEach(terminal::print);
+        instructions(cluster.name(), file, cluster.directory().ca(), shown).forEach(terminal::print);
         if (cluster.topology().acl()) {
             terminal.print("");
             terminal.print("Then sign in with the operator's token, which is the content of this file:");
             web.keySet()
                     .forEach(agent -> terminal.print("  %-11s%s"
-                            .formatted(
-                                    agent.title(), cluster.directory().token(agent))));
+                            .formatted(agent.title(), cluster.directory().token(agent))));
         }
         return ExitCode.OK;
     }

@@ -2,11 +2,11 @@ package io.nonet.cli.internal.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.cli.internal.host.InputFile.WrongFileException;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
 import io.nonet.observe.Judged;
 import io.nonet.observe.Verdict;
-import io.nonet.cli.internal.host.InputFile.WrongFileException;
 import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
 import io.nonet.topology.file.TopologyFile;

@@ -3,10 +3,10 @@ package io.nonet.cli.internal.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.ActiveFault;
-import io.nonet.chaos.internal.fault.Drift;
 import io.nonet.chaos.Fault;
 import io.nonet.chaos.MachineFault;
 import io.nonet.chaos.NetworkFault;
+import io.nonet.chaos.internal.fault.Drift;
 import io.nonet.chaos.link.Partition;
 import io.nonet.operator.internal.FaultsInPlace;
 import java.time.Instant;

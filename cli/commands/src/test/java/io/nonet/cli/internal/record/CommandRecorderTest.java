@@ -1,6 +1,5 @@
 package io.nonet.cli.internal.record;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cli.TestingMachine;
@@ -13,6 +12,7 @@ import io.nonet.cluster.internal.Owner;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.ProvisionedCluster;
 import io.nonet.cluster.internal.RunRecord;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cluster.testing.StandingCluster;
 import io.nonet.observe.Observation.CommandCalled;
 import io.nonet.observe.Observation.NodesNamed;
@@ -76,7 +76,8 @@ class CommandRecorderTest {
 
     private CommandRecorder start(String line, String... inputs) {
         CommandRecorder recorder = new CommandRecorder(context, List.of(line.split(" ")));
-        recorder.connected(found, cluster, cluster.provisioner(), cluster.directory(), cluster.machines(), List.of(inputs));
+        recorder.connected(
+                found, cluster, cluster.provisioner(), cluster.directory(), cluster.machines(), List.of(inputs));
         return recorder;
     }
 
@@ -214,7 +215,8 @@ class CommandRecorderTest {
                 cluster.topology(),
                 Addresses.assign(cluster.topology(), Subnet.parse("10.64.0.0/24")),
                 text -> text);
-        assertThat(Exporter.installed().script(run.runFile()).notes()).anyMatch(note -> note.contains(KeptRun.INCOMPLETE));
+        assertThat(Exporter.installed().script(run.runFile()).notes())
+                .anyMatch(note -> note.contains(KeptRun.INCOMPLETE));
     }
 
     @Test

@@ -1,11 +1,11 @@
 package io.nonet.cli.internal.test;
 
-import io.nonet.cli.internal.command.Terminal;
-import io.nonet.architecture.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nonet.architecture.Checkout;
+import io.nonet.cli.internal.command.Terminal;
 import io.nonet.cli.internal.test.ScenarioCommand.ScenarioListCommand;
 import io.nonet.cli.internal.test.ScenarioCommand.ShippedScenarios;
 import io.nonet.cluster.EnvironmentUnusableException;

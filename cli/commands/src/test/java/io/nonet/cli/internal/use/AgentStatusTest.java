@@ -1,6 +1,5 @@
 package io.nonet.cli.internal.use;
 
-import io.nonet.cluster.internal.running.RunningCluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -9,6 +8,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.nonet.cli.TestingMachine;
+import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cluster.testing.StandingCluster;
 import io.nonet.operator.Operator;
 import io.nonet.operator.internal.CheckedStatus.AgentStatus;

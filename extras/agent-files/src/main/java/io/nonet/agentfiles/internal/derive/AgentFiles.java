@@ -1,16 +1,16 @@
 package io.nonet.agentfiles.internal.derive;
 
+import io.nonet.agentfiles.internal.derive.FolderMessages.Obstacle;
+import io.nonet.topology.Agent;
+import io.nonet.topology.TopologyException;
+import io.nonet.topology.profiles.internal.AgentText;
+import io.nonet.topology.profiles.internal.AgentText.Use;
 import io.nonet.topology.profiles.internal.LikeNotes;
 import io.nonet.topology.profiles.internal.SourceFiles;
 import io.nonet.topology.settings.internal.AgentSettings;
-import io.nonet.topology.profiles.internal.AgentText;
-import io.nonet.topology.settings.internal.HclLexer;
 import io.nonet.topology.settings.internal.ConfigurationReader;
+import io.nonet.topology.settings.internal.HclLexer;
 import io.nonet.topology.settings.internal.MissingValue;
-import io.nonet.topology.Agent;
-import io.nonet.topology.TopologyException;
-import io.nonet.topology.profiles.internal.AgentText.Use;
-import io.nonet.agentfiles.internal.derive.FolderMessages.Obstacle;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,7 +1,7 @@
 package io.nonet.agentfiles.internal.derive;
 
-import io.nonet.topology.profiles.internal.AgentText;
 import io.nonet.topology.Agent;
+import io.nonet.topology.profiles.internal.AgentText;
 import java.util.regex.Pattern;
 
 /** What an agent of the user's cluster ({@code --like}) can be. One of Nomad can be both a server and a client. */

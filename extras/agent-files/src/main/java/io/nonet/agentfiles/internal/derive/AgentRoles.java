@@ -1,11 +1,12 @@
 package io.nonet.agentfiles.internal.derive;
 
-import io.nonet.topology.profiles.internal.AgentText;
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
-import java.util.Set;
-import java.util.List;
 import io.nonet.topology.Agent;
+import io.nonet.topology.profiles.internal.AgentText;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /** Finds which agents a set of texts would start. */
 public final class AgentRoles {
     private AgentRoles() {}
@@ -20,7 +21,8 @@ public final class AgentRoles {
         return Stream.of(Agent.values())
                 .flatMap(agent -> ConfiguredAgent.among(agent, "", files, remarks).stream())
                 .map(one -> Stream.of(AgentRole.values())
-                        .filter(role -> role.agent() == one.agent() && (role.isServer() ? one.isServer() : one.isClient()))
+                        .filter(role ->
+                                role.agent() == one.agent() && (role.isServer() ? one.isServer() : one.isClient()))
                         .collect(Collectors.toSet()))
                 .collect(Collectors.toSet());
     }

@@ -1,9 +1,9 @@
 package io.nonet.agentfiles.internal.derive;
 
-import io.nonet.topology.settings.internal.AgentSettings;
-import io.nonet.topology.settings.internal.SettingTable;
 import io.nonet.topology.Agent;
 import io.nonet.topology.profiles.internal.AgentText.Use;
+import io.nonet.topology.settings.internal.AgentSettings;
+import io.nonet.topology.settings.internal.SettingTable;
 import io.nonet.topology.settings.internal.SettingTable.Treatment;
 import java.util.ArrayList;
 import java.util.Collection;

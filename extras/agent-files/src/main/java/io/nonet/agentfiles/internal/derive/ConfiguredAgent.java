@@ -1,11 +1,11 @@
 package io.nonet.agentfiles.internal.derive;
 
-import io.nonet.topology.settings.internal.AgentSettings;
-import io.nonet.topology.profiles.internal.AgentText;
-import io.nonet.topology.settings.internal.Merge;
-import io.nonet.topology.settings.internal.AgentSetting;
-import io.nonet.topology.Agent;
 import io.nonet.agentfiles.internal.derive.FolderMessages.Obstacle;
+import io.nonet.topology.Agent;
+import io.nonet.topology.profiles.internal.AgentText;
+import io.nonet.topology.settings.internal.AgentSetting;
+import io.nonet.topology.settings.internal.AgentSettings;
+import io.nonet.topology.settings.internal.Merge;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,14 +1,14 @@
 package io.nonet.agentfiles.internal.derive;
 
-import io.nonet.topology.settings.internal.AgentSettings;
-import io.nonet.topology.names.internal.LinuxCapabilities;
-import io.nonet.topology.settings.internal.AgentSetting;
 import io.nonet.topology.ClientSettings;
 import io.nonet.topology.Driver;
 import io.nonet.topology.HostVolume;
 import io.nonet.topology.NodeGroup;
 import io.nonet.topology.Role;
 import io.nonet.topology.TopologyException;
+import io.nonet.topology.names.internal.LinuxCapabilities;
+import io.nonet.topology.settings.internal.AgentSetting;
+import io.nonet.topology.settings.internal.AgentSettings;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

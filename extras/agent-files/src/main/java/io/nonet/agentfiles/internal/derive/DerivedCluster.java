@@ -1,20 +1,20 @@
 package io.nonet.agentfiles.internal.derive;
 
-import io.nonet.topology.profiles.internal.WithheldSettings;
-import io.nonet.topology.profiles.internal.LikeNotes;
-import io.nonet.topology.profiles.internal.SourceFiles;
-import io.nonet.topology.settings.internal.AgentSettings;
-import io.nonet.topology.profiles.internal.AgentProfiles;
-import io.nonet.topology.profiles.internal.AgentText;
 import io.nonet.support.internal.MessageText;
-import io.nonet.topology.settings.internal.AgentSetting;
-import io.nonet.topology.profiles.internal.FilteredFile;
 import io.nonet.topology.Agent;
 import io.nonet.topology.ClientSettings;
 import io.nonet.topology.Driver;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.TopologyException;
+import io.nonet.topology.profiles.internal.AgentProfiles;
 import io.nonet.topology.profiles.internal.AgentProfiles.Profile;
+import io.nonet.topology.profiles.internal.AgentText;
+import io.nonet.topology.profiles.internal.FilteredFile;
+import io.nonet.topology.profiles.internal.LikeNotes;
+import io.nonet.topology.profiles.internal.SourceFiles;
+import io.nonet.topology.profiles.internal.WithheldSettings;
+import io.nonet.topology.settings.internal.AgentSetting;
+import io.nonet.topology.settings.internal.AgentSettings;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -78,7 +78,8 @@ public record DerivedCluster(
                 .filter(name -> !name.isEmpty() && !name.equalsIgnoreCase(datacenter))
                 .forEach(name -> remarks.assume("Nomad's servers in the datacenter " + datacenter + " in place of "
                         + name + ", which no job notices"));
-        SourceFiles sources = remarks.sources.with(files.stream().map(AgentFile::text).toList());
+        SourceFiles sources =
+                remarks.sources.with(files.stream().map(AgentFile::text).toList());
         List<String> unset = sources.unset().stream().sorted().toList();
         if (!unset.isEmpty()) {
             remarks.assume("the templates' own defaults for " + MessageText.some(unset) + ", which no file sets");

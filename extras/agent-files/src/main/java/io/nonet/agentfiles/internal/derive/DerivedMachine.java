@@ -1,13 +1,13 @@
 package io.nonet.agentfiles.internal.derive;
 
-import io.nonet.topology.names.internal.ComponentNames;
-import io.nonet.topology.settings.internal.AgentSetting;
+import io.nonet.agentfiles.internal.derive.FolderMessages.Obstacle;
 import io.nonet.topology.Agent;
 import io.nonet.topology.ClientSettings;
 import io.nonet.topology.Link;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
-import io.nonet.agentfiles.internal.derive.FolderMessages.Obstacle;
+import io.nonet.topology.names.internal.ComponentNames;
+import io.nonet.topology.settings.internal.AgentSetting;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,8 +1,8 @@
 package io.nonet.agentfiles.internal.derive;
 
+import io.nonet.topology.Agent;
 import io.nonet.topology.settings.internal.AgentSettings;
 import io.nonet.topology.settings.internal.SettingTable;
-import io.nonet.topology.Agent;
 import io.nonet.topology.settings.internal.SettingTable.Row;
 import java.util.Comparator;
 import java.util.Locale;

@@ -1,8 +1,5 @@
 package io.nonet.agentfiles.internal.derive;
 
-import io.nonet.topology.profiles.internal.LikeNotes;
-import io.nonet.topology.profiles.internal.SourceFiles;
-import io.nonet.topology.settings.internal.MissingReason;
 import io.nonet.support.internal.MessageText;
 import io.nonet.support.internal.Utf8;
 import io.nonet.topology.Agent;
@@ -10,6 +7,9 @@ import io.nonet.topology.Role;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.profiles.internal.AgentProfiles.Note;
 import io.nonet.topology.profiles.internal.AgentProfiles.Outcome;
+import io.nonet.topology.profiles.internal.LikeNotes;
+import io.nonet.topology.profiles.internal.SourceFiles;
+import io.nonet.topology.settings.internal.MissingReason;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;

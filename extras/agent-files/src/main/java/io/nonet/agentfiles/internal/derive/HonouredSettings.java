@@ -1,21 +1,21 @@
 package io.nonet.agentfiles.internal.derive;
 
-import io.nonet.topology.profiles.internal.WithheldSettings;
-import io.nonet.topology.settings.internal.AgentSettings;
-import io.nonet.topology.settings.internal.Merge;
-import io.nonet.topology.settings.internal.ConfigurationWriter;
-import io.nonet.topology.settings.internal.AgentSetting;
-import io.nonet.topology.settings.internal.SettingWords;
-import io.nonet.topology.settings.internal.MissingValue;
-import io.nonet.topology.settings.internal.SettingTable;
-import io.nonet.topology.profiles.internal.FilteredFile;
+import io.nonet.agentfiles.internal.derive.FolderMessages.Obstacle;
 import io.nonet.topology.Agent;
 import io.nonet.topology.profiles.internal.AgentProfiles.Note;
 import io.nonet.topology.profiles.internal.AgentProfiles.Outcome;
+import io.nonet.topology.profiles.internal.FilteredFile;
+import io.nonet.topology.profiles.internal.WithheldSettings;
+import io.nonet.topology.settings.internal.AgentSetting;
 import io.nonet.topology.settings.internal.AgentSetting.Form;
-import io.nonet.agentfiles.internal.derive.FolderMessages.Obstacle;
+import io.nonet.topology.settings.internal.AgentSettings;
+import io.nonet.topology.settings.internal.ConfigurationWriter;
+import io.nonet.topology.settings.internal.Merge;
+import io.nonet.topology.settings.internal.MissingValue;
+import io.nonet.topology.settings.internal.SettingTable;
 import io.nonet.topology.settings.internal.SettingTable.Row;
 import io.nonet.topology.settings.internal.SettingTable.Treatment;
+import io.nonet.topology.settings.internal.SettingWords;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -62,10 +62,11 @@ final class HonouredSettings {
         this.secrets = files.stream()
                 .flatMap(file -> file.settings()
                         .values()
-                        .filter(setting -> SettingWords.SECRET_NAME.matcher(setting.key()).find()
-                                && SettingTable.find(file.agent(), setting)
-                                        .filter(row -> row.treatment() == Treatment.HONOURED)
-                                        .isEmpty()))
+                        .filter(setting ->
+                                SettingWords.SECRET_NAME.matcher(setting.key()).find()
+                                        && SettingTable.find(file.agent(), setting)
+                                                .filter(row -> row.treatment() == Treatment.HONOURED)
+                                                .isEmpty()))
                 .flatMap(setting -> setting.values().stream())
                 .filter(value -> value.length() >= 6)
                 .collect(Collectors.toSet());

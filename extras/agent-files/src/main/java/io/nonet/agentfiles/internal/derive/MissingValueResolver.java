@@ -1,12 +1,12 @@
 package io.nonet.agentfiles.internal.derive;
 
-import io.nonet.topology.settings.internal.AgentSettings;
+import io.nonet.topology.Agent;
 import io.nonet.topology.profiles.internal.AgentText;
 import io.nonet.topology.settings.internal.AgentSetting;
+import io.nonet.topology.settings.internal.AgentSetting.Form;
+import io.nonet.topology.settings.internal.AgentSettings;
 import io.nonet.topology.settings.internal.MissingValue;
 import io.nonet.topology.settings.internal.SettingTable;
-import io.nonet.topology.Agent;
-import io.nonet.topology.settings.internal.AgentSetting.Form;
 import io.nonet.topology.settings.internal.SettingTable.Row;
 import io.nonet.topology.settings.internal.SettingTable.Treatment;
 import java.util.ArrayList;

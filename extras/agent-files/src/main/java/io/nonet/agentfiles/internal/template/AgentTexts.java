@@ -1,14 +1,14 @@
 package io.nonet.agentfiles.internal.template;
 
-import io.nonet.agentfiles.internal.derive.AgentRoles;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.agentfiles.internal.derive.AgentRole;
+import io.nonet.agentfiles.internal.derive.AgentRoles;
+import io.nonet.agentfiles.internal.derive.FolderMessages;
+import io.nonet.support.internal.Utf8;
 import io.nonet.topology.profiles.internal.AgentText;
 import io.nonet.topology.profiles.internal.AgentText.Line;
 import io.nonet.topology.profiles.internal.AgentText.Use;
-import io.nonet.agentfiles.internal.derive.FolderMessages;
 import io.nonet.topology.settings.internal.MissingValue;
-import io.nonet.support.internal.Utf8;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -41,7 +41,7 @@ final class Expression {
     private final boolean isJinja;
     private final boolean isCondition;
     private final Scope scope;
-private final NestedTemplates nested;
+    private final NestedTemplates nested;
     private final Matcher tokens;
     private String token = "";
     private int end;
@@ -57,7 +57,7 @@ private final NestedTemplates nested;
     }
 
     private Expression(String code, Language language, Scope scope, NestedTemplates nested, boolean isCondition) {
-this.nested = nested;
+        this.nested = nested;
         this.code = code;
         this.language = language;
         this.isJinja = language != Language.TERRAFORM;
@@ -196,7 +196,8 @@ this.nested = nested;
         JsonNode result = sign.equals("in")
                 ? PythonSemantics.contains(right, left)
                 : isJinja ? PythonSemantics.apply(sign, left, right) : TerraformValues.apply(sign, left, right);
-        return Values.checked(Values.because("the operator " + sign + " with these values", result), List.of(left, right));
+        return Values.checked(
+                Values.because("the operator " + sign + " with these values", result), List.of(left, right));
     }
 
     private JsonNode signed() {
@@ -224,7 +225,8 @@ this.nested = nested;
                             value,
                             isTest && token.matches("(?i)true|false") ? List.of(primary()) : List.of(),
                             Map.of(),
-                            scope, nested);
+                            scope,
+                            nested);
             value = limited(Values.checked(isTest ? call.test(name) : call.filter(name), call.operands()));
             value = isNegated ? not(value) : value;
         }
@@ -364,7 +366,8 @@ this.nested = nested;
     /** Some of Ansible's filters refuse a list or a map with an undefined element. */
     private JsonNode collection(JsonNode all) {
         List<JsonNode> items = Values.items(all);
-        return limited(Values.checked(isJinja && items.stream().anyMatch(Values::isUndefined) ? unknown(all) : all, items));
+        return limited(
+                Values.checked(isJinja && items.stream().anyMatch(Values::isUndefined) ? unknown(all) : all, items));
     }
 
     private static JsonNode call(String function, List<JsonNode> arguments) {

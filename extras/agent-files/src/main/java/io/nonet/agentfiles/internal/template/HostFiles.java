@@ -1,9 +1,9 @@
 package io.nonet.agentfiles.internal.template;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.nonet.agentfiles.internal.derive.FolderMessages;
 import io.nonet.topology.profiles.internal.AgentText;
 import io.nonet.topology.profiles.internal.AgentText.Line;
-import io.nonet.agentfiles.internal.derive.FolderMessages;
 import io.nonet.topology.settings.internal.MissingValue;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -176,7 +176,8 @@ final class HostFiles {
                 .findFirst();
         if (file.isEmpty() && !isInline) {
             if (MissingValue.isIn(source)) {
-                unfollowed.add(new UnsupportedEdit(folder.place(step.file(), step.task().entry()), source, path));
+                unfollowed.add(new UnsupportedEdit(
+                        folder.place(step.file(), step.task().entry()), source, path));
             } else {
                 skip(
                         step,

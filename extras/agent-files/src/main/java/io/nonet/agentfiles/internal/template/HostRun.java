@@ -5,9 +5,9 @@ import static io.nonet.agentfiles.internal.template.Values.print;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.nonet.agentfiles.internal.template.Roles.Role;
 import io.nonet.topology.settings.internal.MissingReason;
 import io.nonet.topology.settings.internal.MissingValue;
-import io.nonet.agentfiles.internal.template.Roles.Role;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -356,7 +356,9 @@ final class HostRun {
             case "loop", "with_list" -> written;
             case "with_items" -> written.flatMap(item -> item.isArray() ? oneOrMany(item).stream() : Stream.of(item));
             case "with_dict" ->
-                oneOrMany(new JinjaFunctions(all, List.of(), Map.of(), scope(place), Template.NESTED).filter("dict2items")).stream();
+                oneOrMany(new JinjaFunctions(all, List.of(), Map.of(), scope(place), Template.NESTED)
+                                .filter("dict2items"))
+                        .stream();
             case "with_fileglob" -> written.flatMap(glob -> near(place).matching(glob));
             case "with_first_found" -> near(place).firstFound(all, task).stream();
             default ->

@@ -58,7 +58,9 @@ final class HostVariables {
             own.forEach(group -> layers.add(inventory.ofGroup(group)));
             places.forEach(place -> layers.addAll(YamlVariables.read(folder, place + "group_vars/", "all")));
             for (String place : places) {
-                own.stream().skip(1).forEach(group -> layers.addAll(YamlVariables.read(folder, place + "group_vars/", group)));
+                own.stream()
+                        .skip(1)
+                        .forEach(group -> layers.addAll(YamlVariables.read(folder, place + "group_vars/", group)));
             }
             layers.add(inventory.ofHost(host));
             places.forEach(place -> layers.addAll(YamlVariables.read(folder, place + "host_vars/", host)));

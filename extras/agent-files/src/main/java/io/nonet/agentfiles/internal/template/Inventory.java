@@ -139,7 +139,8 @@ final class Inventory {
         return Expression.compute(
                 bare.contains("#") && !text.matches(".*[\"'].*#.*[\"'].*") ? text.replaceFirst("#.*", "") : text,
                 Language.JINJA,
-                new Scope(Map.of(), (name, scope) -> Optional.empty()), Template.NESTED);
+                new Scope(Map.of(), (name, scope) -> Optional.empty()),
+                Template.NESTED);
     }
 
     private void readYaml(String group, JsonNode content) {

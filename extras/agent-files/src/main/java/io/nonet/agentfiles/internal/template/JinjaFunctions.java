@@ -38,7 +38,8 @@ import org.jspecify.annotations.Nullable;
  * @param value that before the filter, the test or the dot
  * @param named the arguments that have names
  */
-record JinjaFunctions(JsonNode value, List<JsonNode> arguments, Map<String, JsonNode> named, Scope scope, NestedTemplates nested) {
+record JinjaFunctions(
+        JsonNode value, List<JsonNode> arguments, Map<String, JsonNode> named, Scope scope, NestedTemplates nested) {
     private static final Pattern OF_HTML = Pattern.compile("[<>&']");
 
     /** With a variable that has no value, these tell whether its value would help. */
@@ -407,8 +408,7 @@ record JinjaFunctions(JsonNode value, List<JsonNode> arguments, Map<String, Json
             default ->
                 scope.source
                         .template(what)
-                        .map(template ->
-                                scope.withoutOwn(() -> nested.text(what, template, Language.ANSIBLE, scope)))
+                        .map(template -> scope.withoutOwn(() -> nested.text(what, template, Language.ANSIBLE, scope)))
                         .orElseGet(() -> Values.beyond(Values.absent("the lookup template", what)));
         };
     }

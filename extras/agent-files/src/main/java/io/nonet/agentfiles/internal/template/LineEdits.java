@@ -1,6 +1,5 @@
 package io.nonet.agentfiles.internal.template;
 
-import java.util.function.BiFunction;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.topology.profiles.internal.AgentText.Line;
 import io.nonet.topology.settings.internal.MissingValue;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

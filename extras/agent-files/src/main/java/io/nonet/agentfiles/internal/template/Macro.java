@@ -15,7 +15,11 @@ import java.util.regex.Pattern;
  * @param parameters as they are written, with their parentheses
  * @param body prints it with the values of the parameters
  */
-record Macro(String name, String parameters, Function<String, JsonNode> defaults, Function<Map<String, JsonNode>, JsonNode> body) {
+record Macro(
+        String name,
+        String parameters,
+        Function<String, JsonNode> defaults,
+        Function<Map<String, JsonNode>, JsonNode> body) {
     private static final String ONE =
             "(\\w++)(?:\\s*+=\\s*+(-?[\\d.]++|[Tt]rue|[Ff]alse|[Nn]one|\"[^\"\\\\]*+\"|'[^'\\\\]*+'|\\[]|\\{}))?";
     private static final Pattern PARAMETER = Pattern.compile(ONE);

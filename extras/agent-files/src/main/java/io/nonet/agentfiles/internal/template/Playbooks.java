@@ -1,12 +1,12 @@
 package io.nonet.agentfiles.internal.template;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.nonet.agentfiles.internal.derive.FolderMessages;
+import io.nonet.agentfiles.internal.derive.FolderMessages.Obstacle;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.profiles.internal.AgentText;
 import io.nonet.topology.profiles.internal.AgentText.Line;
 import io.nonet.topology.profiles.internal.AgentText.Use;
-import io.nonet.agentfiles.internal.derive.FolderMessages;
-import io.nonet.agentfiles.internal.derive.FolderMessages.Obstacle;
 import io.nonet.topology.settings.internal.MissingValue;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,11 +1,11 @@
 package io.nonet.agentfiles.internal.template;
 
-import io.nonet.agentfiles.internal.derive.AgentRoles;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.nonet.topology.Agent;
 import io.nonet.agentfiles.internal.derive.AgentRole;
-import io.nonet.topology.profiles.internal.AgentText;
+import io.nonet.agentfiles.internal.derive.AgentRoles;
 import io.nonet.agentfiles.internal.derive.FolderMessages;
+import io.nonet.topology.Agent;
+import io.nonet.topology.profiles.internal.AgentText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -1,7 +1,8 @@
 package io.nonet.agentfiles.internal.template;
 
-import io.nonet.topology.settings.internal.HclLexer;
 import static io.nonet.agentfiles.internal.template.Values.text;
+
+import io.nonet.topology.settings.internal.HclLexer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;

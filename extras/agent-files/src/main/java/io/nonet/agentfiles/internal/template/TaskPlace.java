@@ -1,8 +1,8 @@
 package io.nonet.agentfiles.internal.template;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.nonet.topology.settings.internal.MissingValue;
 import io.nonet.agentfiles.internal.template.Roles.Role;
+import io.nonet.topology.settings.internal.MissingValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -5,9 +5,9 @@ import static io.nonet.agentfiles.internal.template.Values.print;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.POJONode;
+import io.nonet.agentfiles.internal.template.Tag.Kind;
 import io.nonet.topology.profiles.internal.AgentText.Line;
 import io.nonet.topology.settings.internal.MissingValue;
-import io.nonet.agentfiles.internal.template.Tag.Kind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,13 +27,19 @@ import java.util.stream.Stream;
 final class Template {
     static final NestedTemplates NESTED = new NestedTemplates() {
         @Override
-        public JsonNode value(String text, Language language, Scope scope) { return Template.value(text, language, scope); }
+        public JsonNode value(String text, Language language, Scope scope) {
+            return Template.value(text, language, scope);
+        }
 
         @Override
-        public JsonNode file(List<JsonNode> arguments, Scope scope) { return Template.file(arguments, scope); }
+        public JsonNode file(List<JsonNode> arguments, Scope scope) {
+            return Template.file(arguments, scope);
+        }
 
-@Override
-public JsonNode text(String file, String text, Language language, Scope scope) { return printedValue(file, text, language, scope); }
+        @Override
+        public JsonNode text(String file, String text, Language language, Scope scope) {
+            return printedValue(file, text, language, scope);
+        }
     };
 
     private static final String BY_VERSION = "a result whose type differs between versions of Ansible";
@@ -415,7 +421,8 @@ public JsonNode text(String file, String text, Language language, Scope scope) {
         Optional<String> text = scope.source.template(print(name));
         Map<String, JsonNode> before = new HashMap<>(scope.own);
         String lineFeed = "";
-        JsonNode missing = located(Values.because(Values.absent("the include", print(name)), Values.unknown(name)), tag);
+        JsonNode missing =
+                located(Values.because(Values.absent("the include", print(name)), Values.unknown(name)), tag);
         List<Line> other = Line.of(text.orElse(print(missing) + "\n\n"));
         for (Line line : new Template(print(name), other, language, syntax, scope).filled()) {
             output.value(lineFeed + line.text(), tag, line.under(conditions).conditions());
@@ -462,17 +469,18 @@ public JsonNode text(String file, String text, Language language, Scope scope) {
                 .filter(later -> later.kind() == Kind.MACRO && scope.allows(1))
                 .map(later -> later.code().replaceFirst("(?s)\\W.*", ""))
                 .forEach(later -> around.put(later, Values.beyond("the macro " + later + " before its definition")));
-        Macro macro = new Macro(name, tag.code().substring(name.length()).strip(), Template::defaultOfParameter, variables -> {
-            if (!scope.allows(STEPS_OF_CALL + lines.size() / 10)) {
-                return Values.beyond(Scope.TOO_MUCH);
-            }
-            Map<String, JsonNode> callers = new HashMap<>(scope.own);
-            restore(scope, around);
-            scope.own.putAll(variables);
-            JsonNode text = new Template(this).printed(parts.get(0) + 1, parts.getLast());
-            restore(scope, callers);
-            return text;
-        });
+        Macro macro = new Macro(
+                name, tag.code().substring(name.length()).strip(), Template::defaultOfParameter, variables -> {
+                    if (!scope.allows(STEPS_OF_CALL + lines.size() / 10)) {
+                        return Values.beyond(Scope.TOO_MUCH);
+                    }
+                    Map<String, JsonNode> callers = new HashMap<>(scope.own);
+                    restore(scope, around);
+                    scope.own.putAll(variables);
+                    JsonNode text = new Template(this).printed(parts.get(0) + 1, parts.getLast());
+                    restore(scope, callers);
+                    return text;
+                });
         around.put(name, new POJONode(macro));
         scope.own.put(name, conditions.isEmpty() ? new POJONode(macro) : Values.text(MissingValue.of(conditions)));
     }
@@ -528,5 +536,7 @@ public JsonNode text(String file, String text, Language language, Scope scope) {
         return scope.located(isTemplate ? Template.value(value.asText(), Language.ANSIBLE, scope) : value, value);
     }
 
-private static JsonNode defaultOfParameter(String code) { return Expression.compute(code, Language.JINJA, new Scope(Map.of(), (_, _) -> Optional.empty()), NESTED); }
+    private static JsonNode defaultOfParameter(String code) {
+        return Expression.compute(code, Language.JINJA, new Scope(Map.of(), (_, _) -> Optional.empty()), NESTED);
+    }
 }

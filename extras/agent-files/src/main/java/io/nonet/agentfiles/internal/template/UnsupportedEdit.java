@@ -1,7 +1,7 @@
 package io.nonet.agentfiles.internal.template;
 
-import io.nonet.topology.profiles.internal.AgentText;
 import io.nonet.agentfiles.internal.derive.FolderMessages;
+import io.nonet.topology.profiles.internal.AgentText;
 import io.nonet.topology.settings.internal.MissingValue;
 import java.util.List;
 import java.util.Set;

@@ -1,9 +1,9 @@
 package io.nonet.agentfiles.internal.template;
 
-import static io.nonet.agentfiles.internal.template.Values.isUnknown;
-import static io.nonet.agentfiles.internal.template.Values.isExact;
-import static io.nonet.agentfiles.internal.template.Values.unknown;
 import static io.nonet.agentfiles.internal.template.Values.holds;
+import static io.nonet.agentfiles.internal.template.Values.isUnknown;
+import static io.nonet.agentfiles.internal.template.Values.unknown;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;

@@ -1,9 +1,10 @@
 package io.nonet.agentfiles.internal.template;
 
-import java.util.stream.Stream;
-import java.util.Optional;
-import java.util.List;
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
 /** Reads the files in which Ansible keeps the variables of a host, a group or a role. */
 final class YamlVariables {
     private YamlVariables() {}

@@ -1,15 +1,15 @@
 package io.nonet.agentfiles.internal.derive;
 
-import io.nonet.topology.settings.internal.AgentSettings;
-import io.nonet.topology.settings.internal.ConfigurationWriter;
-import io.nonet.topology.settings.internal.ConfigurationReader;
-import io.nonet.agentfiles.internal.AgentFilesReader;
-import io.nonet.topology.settings.internal.AgentSetting;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nonet.agentfiles.internal.AgentFilesReader;
 import io.nonet.topology.TopologyException;
+import io.nonet.topology.settings.internal.AgentSetting;
 import io.nonet.topology.settings.internal.AgentSetting.Form;
+import io.nonet.topology.settings.internal.AgentSettings;
+import io.nonet.topology.settings.internal.ConfigurationReader;
+import io.nonet.topology.settings.internal.ConfigurationWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;

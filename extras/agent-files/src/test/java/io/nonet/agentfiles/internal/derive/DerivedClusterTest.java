@@ -1,17 +1,17 @@
 package io.nonet.agentfiles.internal.derive;
 
-import io.nonet.topology.internal.EffectiveSettings;
-import io.nonet.topology.settings.internal.AgentSettings;
-import io.nonet.agentfiles.internal.AgentFilesReader;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nonet.agentfiles.internal.AgentFilesReader;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Driver;
 import io.nonet.topology.HostVolume;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import io.nonet.topology.file.TopologyFile;
+import io.nonet.topology.internal.EffectiveSettings;
+import io.nonet.topology.settings.internal.AgentSettings;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

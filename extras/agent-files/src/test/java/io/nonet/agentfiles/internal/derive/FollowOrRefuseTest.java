@@ -1,14 +1,14 @@
 package io.nonet.agentfiles.internal.derive;
 
-import io.nonet.topology.internal.EffectiveSettings;
-import io.nonet.agentfiles.internal.AgentFilesReader;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import io.nonet.agentfiles.internal.AgentFilesReader;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
+import io.nonet.topology.internal.EffectiveSettings;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package io.nonet.agentfiles.internal.derive;
 
-import io.nonet.topology.internal.LeftOutSettings;
 import static io.nonet.agentfiles.internal.derive.DerivedClusterTest.CLIENT;
 import static io.nonet.agentfiles.internal.derive.DerivedClusterTest.CONSUL_SERVER;
 import static io.nonet.agentfiles.internal.derive.DerivedClusterTest.SERVER;
@@ -13,6 +12,7 @@ import io.nonet.topology.ConfigurationFile;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.file.TopologyFile;
+import io.nonet.topology.internal.LeftOutSettings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -1,19 +1,19 @@
 package io.nonet.agentfiles.internal.derive;
 
-import io.nonet.topology.internal.EffectiveSettings;
-import io.nonet.agentfiles.internal.AgentFilesReader;
-import io.nonet.topology.internal.LikeSummary;
 import static io.nonet.agentfiles.internal.derive.DerivedClusterTest.CLIENT;
 import static io.nonet.agentfiles.internal.derive.DerivedClusterTest.SERVER;
 import static io.nonet.agentfiles.internal.derive.DerivedClusterTest.like;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nonet.agentfiles.internal.AgentFilesReader;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Driver;
 import io.nonet.topology.Layout;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
+import io.nonet.topology.internal.EffectiveSettings;
+import io.nonet.topology.internal.LikeSummary;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,15 +1,15 @@
 package io.nonet.agentfiles.internal.derive;
 
-import io.nonet.topology.internal.EffectiveSettings;
-import io.nonet.agentfiles.internal.AgentFilesReader;
-import io.nonet.topology.internal.LikeSummary;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.nonet.agentfiles.internal.AgentFilesReader;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
+import io.nonet.topology.internal.EffectiveSettings;
+import io.nonet.topology.internal.LikeSummary;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,5 @@
 package io.nonet.agentfiles.internal.derive;
 
-import io.nonet.topology.internal.EffectiveSettings;
-import io.nonet.topology.settings.internal.AgentSettings;
-import io.nonet.topology.internal.NodeFiles;
-import io.nonet.topology.settings.internal.ConfigurationWriter;
-import io.nonet.topology.settings.internal.AgentSetting;
-import io.nonet.topology.internal.LikeSummary;
-import io.nonet.topology.settings.internal.SettingTable;
 import static io.nonet.agentfiles.internal.derive.DerivedClusterTest.CLIENT;
 import static io.nonet.agentfiles.internal.derive.DerivedClusterTest.CONSUL_SERVER;
 import static io.nonet.agentfiles.internal.derive.DerivedClusterTest.SERVER;
@@ -17,6 +10,13 @@ import io.nonet.topology.Agent;
 import io.nonet.topology.ConfigurationFile;
 import io.nonet.topology.Layout;
 import io.nonet.topology.Topology;
+import io.nonet.topology.internal.EffectiveSettings;
+import io.nonet.topology.internal.LikeSummary;
+import io.nonet.topology.internal.NodeFiles;
+import io.nonet.topology.settings.internal.AgentSetting;
+import io.nonet.topology.settings.internal.AgentSettings;
+import io.nonet.topology.settings.internal.ConfigurationWriter;
+import io.nonet.topology.settings.internal.SettingTable;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;

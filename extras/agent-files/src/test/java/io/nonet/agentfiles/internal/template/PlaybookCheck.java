@@ -1,8 +1,8 @@
 package io.nonet.agentfiles.internal.template;
 
+import io.nonet.agentfiles.internal.derive.FolderMessages;
 import io.nonet.topology.profiles.internal.AgentText;
 import io.nonet.topology.profiles.internal.AgentText.Line;
-import io.nonet.agentfiles.internal.derive.FolderMessages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

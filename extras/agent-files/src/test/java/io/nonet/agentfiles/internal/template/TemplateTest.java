@@ -1,9 +1,9 @@
 package io.nonet.agentfiles.internal.template;
 
-import io.nonet.agentfiles.internal.AgentFilesReader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.nonet.agentfiles.internal.AgentFilesReader;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.profiles.internal.AgentText.Line;
 import io.nonet.topology.settings.internal.MissingValue;
@@ -39,8 +39,7 @@ class TemplateTest {
     private static List<Line> fill(String text, Language language) {
         Scope scope = new Scope(
                 Map.of(),
-                (name, inner) ->
-                        Optional.ofNullable(VALUES.get(name)).map(value -> Template.filled(value, inner)));
+                (name, inner) -> Optional.ofNullable(VALUES.get(name)).map(value -> Template.filled(value, inner)));
         return Template.fill("", Line.of(text), language, scope);
     }
 
@@ -163,11 +162,11 @@ class TemplateTest {
                                     .mapToObj(pieces::get)
                                     .collect(Collectors.joining())));
             try {
-                clusters +=
-                        AgentFilesReader.ofTexts("ours", files, List.of()).like()
-                                        .isPresent()
-                                ? 1
-                                : 0;
+                clusters += AgentFilesReader.ofTexts("ours", files, List.of())
+                                .like()
+                                .isPresent()
+                        ? 1
+                        : 0;
             } catch (TopologyException e) {
                 assertThat(e.getMessage()).doesNotContainPattern("[\\u01C2\\uA000-\\uA0FF]");
             }

@@ -1,12 +1,5 @@
 package io.nonet.histories.internal.command;
 
-import io.nonet.cli.internal.test.CheckShell;
-import io.nonet.cli.internal.launch.RunVerdict;
-import io.nonet.cluster.internal.operation.OperationCall;
-import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.histories.internal.history.HistoryException;
-import io.nonet.histories.internal.judge.Budget;
-import io.nonet.histories.internal.judge.Judgement;
 import io.nonet.chaos.internal.schedule.Nemesis;
 import io.nonet.chaos.internal.schedule.Overlaps;
 import io.nonet.chaos.internal.schedule.Schedule;
@@ -15,23 +8,30 @@ import io.nonet.chaos.internal.schedule.ScheduleFile;
 import io.nonet.chaos.internal.schedule.ScheduleResult;
 import io.nonet.chaos.internal.schedule.Shrinker;
 import io.nonet.chaos.internal.schedule.Shrinker.Shrunk;
-import io.nonet.histories.internal.workload.RunningWorkload;
-import io.nonet.histories.internal.workload.Workload;
 import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cli.internal.command.HumanText;
 import io.nonet.cli.internal.command.Terminal;
-import io.nonet.histories.internal.command.TortureOutcome.Failure;
-import io.nonet.histories.internal.command.TortureOutcome.WorkloadResult;
+import io.nonet.cli.internal.host.InterruptHandler;
+import io.nonet.cli.internal.host.UserShell;
+import io.nonet.cli.internal.launch.RunVerdict;
+import io.nonet.cli.internal.test.CheckShell;
 import io.nonet.cluster.NotReadyException;
 import io.nonet.cluster.internal.RunRecord;
 import io.nonet.cluster.internal.Waiting;
+import io.nonet.cluster.internal.operation.OperationCall;
+import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.histories.internal.command.TortureOutcome.Failure;
+import io.nonet.histories.internal.command.TortureOutcome.WorkloadResult;
+import io.nonet.histories.internal.history.HistoryException;
+import io.nonet.histories.internal.judge.Budget;
+import io.nonet.histories.internal.judge.Judgement;
+import io.nonet.histories.internal.workload.RunningWorkload;
+import io.nonet.histories.internal.workload.Workload;
 import io.nonet.observe.Observation.Check;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.Repair;
-import io.nonet.cli.internal.host.InterruptHandler;
-import io.nonet.cli.internal.host.UserShell;
 import io.nonet.reports.model.internal.Words;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -143,7 +143,8 @@ final class TortureRunner implements AutoCloseable {
             ScheduleResult result = injectFaults(schedule);
             return new TortureOutcome(result, Optional.empty(), runCheck(result));
         }
-        try (RunningWorkload running = new RunningWorkload(workload, cluster, cluster.machines(), cluster.systems(), new Random(schedule.seed()))) {
+        try (RunningWorkload running = new RunningWorkload(
+                workload, cluster, cluster.machines(), cluster.systems(), new Random(schedule.seed()))) {
             runningWorkload = running;
             awaitRequests(running, workload.floor());
             terminal.print("workload " + workload.word() + ": "

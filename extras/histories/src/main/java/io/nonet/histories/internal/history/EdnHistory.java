@@ -3,8 +3,6 @@ package io.nonet.histories.internal.history;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.nonet.histories.internal.history.HistoryEvent;
-import io.nonet.histories.internal.history.HistoryLines;
 import io.nonet.histories.internal.history.HistoryLines.Line;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -109,8 +107,10 @@ final class EdnHistory implements Parseable {
      * are recognised by requests without a value, such as reads, which have {@code [key nil]}.
      */
     static void separateKeys(List<HistoryEvent> events) {
-        List<JsonNode> requested =
-                events.stream().filter(HistoryEvent::isRequest).map(HistoryEvent::value).toList();
+        List<JsonNode> requested = events.stream()
+                .filter(HistoryEvent::isRequest)
+                .map(HistoryEvent::value)
+                .toList();
         if (requested.stream().allMatch(Model::isPair)
                 && events.stream()
                         // The value of a cas is a pair in any case, and [1 nil] deletes.

@@ -7,15 +7,14 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.NullNode;
-import io.nonet.histories.internal.history.HistoryEvent;
 import io.nonet.observe.Observation.Request;
 import io.nonet.observe.Observations;
 import io.nonet.observe.Outcome;
 import io.nonet.observe.TimedObservation;
-import io.nonet.support.internal.FileErrors;
-import io.nonet.observe.internal.RunFileEnd;
 import io.nonet.observe.files.internal.RunFileException;
+import io.nonet.observe.internal.RunFileEnd;
 import io.nonet.observe.internal.RunFileReader;
+import io.nonet.support.internal.FileErrors;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
@@ -188,8 +187,8 @@ public final class Histories {
             // At the same time, answers come before requests: an answer is timed after it arrived, and a request before
             // it is sent.
             List<HistoryEvent> events = builder.events();
-            events.sort(
-                    comparingLong((HistoryEvent event) -> event.time().orElseThrow()).thenComparing(HistoryEvent::isRequest));
+            events.sort(comparingLong((HistoryEvent event) -> event.time().orElseThrow())
+                    .thenComparing(HistoryEvent::isRequest));
             Model model = wanted.orElseGet(() -> Model.of(events));
             Set<Optional<String>> keys = events.stream()
                     .filter(event -> model.functions().contains(event.function()))

@@ -15,7 +15,6 @@ import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.nonet.histories.internal.history.HistoryEvent;
 import io.nonet.histories.internal.history.HistoryLines.Line;
 import io.nonet.observe.Freshness;
 import io.nonet.observe.Outcome;

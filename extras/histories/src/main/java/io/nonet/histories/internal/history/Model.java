@@ -3,7 +3,6 @@ package io.nonet.histories.internal.history;
 import static java.util.Comparator.comparingLong;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.nonet.histories.internal.history.HistoryEvent;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

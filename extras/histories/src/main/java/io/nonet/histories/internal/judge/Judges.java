@@ -1,9 +1,10 @@
 package io.nonet.histories.internal.judge;
 
-import java.util.Map;
-import java.util.List;
-import java.time.Duration;
 import io.nonet.histories.internal.history.Model;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
 /** Says which judge decides each kind of history. */
 public final class Judges {
     private Judges() {}

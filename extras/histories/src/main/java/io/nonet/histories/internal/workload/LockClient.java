@@ -1,13 +1,13 @@
 package io.nonet.histories.internal.workload;
 
-import io.nonet.cluster.internal.RepeatedWork;
-import io.nonet.histories.internal.workload.Recorder.CallResult;
 import io.nonet.client.ApiException;
 import io.nonet.client.ClientException;
 import io.nonet.client.consul.Consistency;
 import io.nonet.client.consul.ConsulClient;
 import io.nonet.client.consul.KeyValue;
 import io.nonet.client.consul.SessionSpec;
+import io.nonet.cluster.internal.RepeatedWork;
+import io.nonet.histories.internal.workload.Recorder.CallResult;
 import io.nonet.observe.Outcome;
 import java.time.Duration;
 import java.util.List;

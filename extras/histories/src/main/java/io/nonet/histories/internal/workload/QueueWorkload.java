@@ -1,17 +1,17 @@
 package io.nonet.histories.internal.workload;
 
-import io.nonet.cluster.internal.RepeatedWork;
 import io.nonet.chaos.internal.ShippedJobs;
-import io.nonet.histories.internal.workload.Recorder.CallResult;
 import io.nonet.client.ClientException;
 import io.nonet.client.consul.Consistency;
 import io.nonet.client.consul.KeyValue;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.JobStub;
 import io.nonet.client.nomad.NomadClient;
+import io.nonet.cluster.internal.RepeatedWork;
 import io.nonet.cluster.internal.TaskTokens;
-import io.nonet.topology.NodeSpec;
+import io.nonet.histories.internal.workload.Recorder.CallResult;
 import io.nonet.support.internal.Resources;
+import io.nonet.topology.NodeSpec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.nonet.histories.internal.workload;
 
+import io.nonet.client.consul.Consistency;
 import io.nonet.histories.internal.workload.Recorder.CallResult;
 import io.nonet.histories.internal.workload.Registers.Entry;
 import io.nonet.histories.internal.workload.Registers.VariableRegisters;
-import io.nonet.client.consul.Consistency;
 import io.nonet.topology.NodeSpec;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,12 +1,12 @@
 package io.nonet.histories.internal.workload;
 
-import io.nonet.cluster.internal.running.AgentSystems;
+import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Machines;
+import io.nonet.cluster.internal.running.AgentSystems;
 import io.nonet.histories.internal.history.Histories;
 import io.nonet.histories.internal.history.History;
 import io.nonet.histories.internal.judge.Budget;
 import io.nonet.histories.internal.judge.Judgement;
-import io.nonet.cluster.Cluster;
 import io.nonet.observe.Timeline;
 import java.util.Optional;
 import java.util.Random;

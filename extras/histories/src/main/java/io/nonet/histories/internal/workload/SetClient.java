@@ -1,15 +1,15 @@
 package io.nonet.histories.internal.workload;
 
-import io.nonet.cluster.internal.RepeatedWork;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.nonet.histories.internal.workload.Recorder.CallResult;
-import io.nonet.histories.internal.workload.Registers.Entry;
 import io.nonet.client.ClientException;
 import io.nonet.client.consul.Consistency;
+import io.nonet.cluster.internal.RepeatedWork;
+import io.nonet.histories.internal.workload.Recorder.CallResult;
+import io.nonet.histories.internal.workload.Registers.Entry;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.nonet.histories.internal.workload;
 
+import io.nonet.client.ClientException;
+import io.nonet.client.consul.BlockingQuery;
 import io.nonet.cluster.internal.RepeatedWork;
 import io.nonet.histories.internal.workload.Recorder.CallResult;
 import io.nonet.histories.internal.workload.Registers.Entry;
-import io.nonet.client.ClientException;
-import io.nonet.client.consul.BlockingQuery;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,13 +1,13 @@
 package io.nonet.histories.internal.workload;
 
-import io.nonet.histories.internal.judge.Judges;
+import io.nonet.client.consul.Consistency;
 import io.nonet.histories.internal.history.History;
 import io.nonet.histories.internal.history.Model;
 import io.nonet.histories.internal.judge.Budget;
 import io.nonet.histories.internal.judge.Judge;
 import io.nonet.histories.internal.judge.Judgement;
+import io.nonet.histories.internal.judge.Judges;
 import io.nonet.histories.internal.workload.LockClient.ConsulLocks;
-import io.nonet.client.consul.Consistency;
 import java.util.Locale;
 import java.util.function.Function;
 

@@ -1,14 +1,14 @@
 package io.nonet.histories.internal.workload;
 
-import io.nonet.cluster.internal.running.AgentSystems;
-import io.nonet.cluster.internal.Machines;
-import io.nonet.histories.internal.workload.Registers.ConsulRegisters;
 import io.nonet.client.ClientException;
 import io.nonet.client.consul.ConsulClient;
 import io.nonet.client.nomad.NomadClient;
-import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.internal.Waiting;
+import io.nonet.cluster.internal.running.AgentSystem;
+import io.nonet.cluster.internal.running.AgentSystems;
+import io.nonet.histories.internal.workload.Registers.ConsulRegisters;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.nonet.histories.internal.workload;
 
-import io.nonet.histories.internal.workload.LockClient.ConsulLocks;
 import io.nonet.client.consul.BlockingQuery;
 import io.nonet.client.consul.Consistency;
+import io.nonet.histories.internal.workload.LockClient.ConsulLocks;
 import io.nonet.observe.Freshness;
 import io.nonet.observe.Timeline;
 import java.time.Clock;

@@ -2,13 +2,13 @@ package io.nonet.histories.internal.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.client.consul.BlockingQuery;
+import io.nonet.client.consul.Consistency;
 import io.nonet.histories.internal.history.Histories;
 import io.nonet.histories.internal.judge.Budget;
 import io.nonet.histories.internal.judge.Judgement;
 import io.nonet.histories.internal.judge.Ruling;
 import io.nonet.histories.internal.workload.Registers.Entry;
-import io.nonet.client.consul.BlockingQuery;
-import io.nonet.client.consul.Consistency;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
