@@ -61,7 +61,7 @@
         <!-- If true, skips the static checks: formatting, Error Prone, NullAway, enforcer, dependency analysis. -Dchecks turns them on. -->
         <skipChecks>true</skipChecks>
         <!-- The unit tests that only a change of Nonet can break, and that are slow. They run with -Dchecks, -Pall or -Dtest. -->
-        <contributorTests>ArchitectureTest, PublicApiTest, *ScriptTest, Released*Test, FaultMatrixTest, MissingVariablesTest, SshMachineTest, LayoutSchedulesTest, ScheduleGeneratorTest, CloudCommandsTest, OneDiagnosisTest, SavedDiagnosesTest, VerbatimFilesTest, RefusalsTest, DroppedJobsTest</contributorTests>
+        <contributorTests>ArchitectureTest, *ScriptTest, Released*Test, FaultMatrixTest, MissingVariablesTest, SshMachineTest, LayoutSchedulesTest, ScheduleGeneratorTest, CloudCommandsTest, OneDiagnosisTest, SavedDiagnosesTest, VerbatimFilesTest, RefusalsTest, DroppedJobsTest</contributorTests>
         <leftOutTests>${contributorTests}</leftOutTests>
         <!-- What tests print goes into target/surefire-reports and target/failsafe-reports. -->
         <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>

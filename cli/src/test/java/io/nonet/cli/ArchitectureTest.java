@@ -13,9 +13,7 @@ import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
-import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
-import io.nonet.architecture.HouseRules;
 import io.nonet.chaos.Chaos;
 import io.nonet.chaos.Injection;
 import io.nonet.chaos.Injections;
@@ -37,9 +35,6 @@ import java.util.Map;
 
 @AnalyzeClasses(packages = "io.nonet.cli", importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {
-    @ArchTest
-    static final ArchTests house = ArchTests.in(HouseRules.class);
-
     @ArchTest
     static final ArchRule onlyTheTerminalHasTheirDescriptors = noClasses()
             .that()

@@ -28,21 +28,13 @@ import org.junit.jupiter.api.Test;
 class PublicApiTest {
     private static final Path LIST = Path.of("src/test/resources/public-api.txt");
 
-    /** Marks a type that is public for Nonet's other modules, and shares package-private members with a type of the API. */
-    private static final String NOT_FOR_USERS = " not for users";
-
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(location -> !location.matches(Pattern.compile(".*(/test-classes/|-tests\\.jar).*")))
             .importPackages("io.nonet");
 
     @Test
     void theListHasEachPublicTypeOutsideInternal() throws IOException {
-        Set<JavaClass> reached = reachedByTheManual();
-
-        List<String> found = publicTypes()
-                .map(type -> type.getName() + (reached.contains(type) ? "" : NOT_FOR_USERS))
-                .sorted()
-                .toList();
+        List<String> found = publicTypes().map(JavaClass::getName).sorted().toList();
 
         Files.write(Path.of("target").resolve(LIST.getFileName()), found);
         assertThat(found)
@@ -50,6 +42,15 @@ class PublicApiTest {
                         "Make a new type package-private, or move it below internal. If users need it, show it in the manual,"
                                 + " and copy the list from cli/target.")
                 .containsExactlyInAnyOrderElementsOf(Files.readAllLines(LIST));
+    }
+
+    @Test
+    void eachPublicTypeIsForUsers() throws IOException {
+        Set<JavaClass> reached = reachedByTheManual();
+
+        assertThat(publicTypes().filter(type -> !reached.contains(type)).map(JavaClass::getName))
+                .as("Make these package-private, or move them below internal. If users need one, show it in the manual.")
+                .isEmpty();
     }
 
     @Test

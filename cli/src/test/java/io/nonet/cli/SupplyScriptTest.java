@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.architecture.Checkout;
 import io.nonet.cli.internal.command.ExitCode;
-import io.nonet.cluster.internal.Sha256;
+import io.nonet.support.internal.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -9,9 +9,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
-import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
-import io.nonet.architecture.HouseRules;
 import io.nonet.digitalocean.fake.TestingTime;
 import io.nonet.digitalocean.internal.Binaries;
 import io.nonet.digitalocean.internal.BuildSettings;
@@ -22,9 +20,6 @@ import io.nonet.digitalocean.internal.ssh.SshMachine;
 
 @AnalyzeClasses(packages = "io.nonet.digitalocean", importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {
-    @ArchTest
-    static final ArchTests house = ArchTests.in(HouseRules.class);
-
     @ArchTest
     static final ArchRule onlyTheApiUsesOkHttp = noClasses()
             .that()

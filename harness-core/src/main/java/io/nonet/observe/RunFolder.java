@@ -3,6 +3,7 @@ package io.nonet.observe;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import io.nonet.support.internal.Folders;
 import io.nonet.observe.files.internal.OwnerOnly;
 import io.nonet.observe.files.internal.RunFileException;
 import io.nonet.support.internal.FileErrors;
@@ -237,12 +238,9 @@ public final class RunFolder {
         if (keepAttachments) {
             return;
         }
-        try (Stream<Path> files = Files.walk(path)) {
-            // In reverse order, so that the content of a folder comes before the folder.
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                if (!file.equals(path) && !file.equals(runFile())) {
-                    Files.delete(file);
-                }
+        try (Stream<Path> files = Files.list(path)) {
+            for (Path file : files.filter(one -> !one.equals(runFile())).toList()) {
+                Folders.delete(file);
             }
         } catch (IOException | UncheckedIOException e) {
             throw new RunFileException(path, "can't delete the run's attachments: " + FileErrors.reason(e), e);

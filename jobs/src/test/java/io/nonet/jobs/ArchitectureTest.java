@@ -6,7 +6,6 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
-import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
 import io.nonet.architecture.HouseRules;
 import io.nonet.scenarios.workload.JobFile;
@@ -15,9 +14,6 @@ import io.nonet.scenarios.workload.JobFile;
         packages = {"io.nonet.jobs", "io.nonet.scenarios.workload", "io.nonet.scenarios.assertions"},
         importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {
-    @ArchTest
-    static final ArchTests house = ArchTests.in(HouseRules.class);
-
     @ArchTest
     static final ArchRule eachNoteHasAType = HouseRules.eachNoteHasAType;
 

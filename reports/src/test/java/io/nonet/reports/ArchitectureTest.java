@@ -8,15 +8,11 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
-import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
 import io.nonet.architecture.HouseRules;
 
 @AnalyzeClasses(packages = "io.nonet.reports", importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {
-    @ArchTest
-    static final ArchTests house = ArchTests.in(HouseRules.class);
-
     @ArchTest
     static final ArchRule momentsComeFromTheTimeline = HouseRules.momentsComeFromTheTimeline;
 

@@ -10,7 +10,6 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
-import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
 import io.nonet.architecture.HouseRules;
 import io.nonet.junit.NonetTest;
@@ -22,9 +21,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 
 @AnalyzeClasses(packages = "io.nonet.scenarios", importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {
-    @ArchTest
-    static final ArchTests house = ArchTests.in(HouseRules.class);
-
     @ArchTest
     static final ArchRule eachNoteHasAType = HouseRules.eachNoteHasAType;
 

@@ -10,7 +10,6 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPac
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.GeneralCodingRules.NO_CLASSES_SHOULD_ACCESS_STANDARD_STREAMS;
 import static com.tngtech.archunit.library.GeneralCodingRules.NO_CLASSES_SHOULD_USE_JAVA_UTIL_LOGGING;
-import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
@@ -20,61 +19,14 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import com.tngtech.archunit.library.dependencies.SliceAssignment;
-import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import java.net.URLConnection;
 import java.util.Date;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.NullMarked;
 
-/** Architecture rules for all modules. Each module includes them with {@code ArchTests.in(HouseRules.class)} and adds its own. */
+/** Architecture rules for all modules. {@code LayoutTest} in {@code cli} holds the whole product against them. */
 public final class HouseRules {
-    /** The classes that start a trial or a dry run. */
-    public static final DescribedPredicate<JavaClass> TRIAL_FACADE = describe(
-            "are the facade of a trial",
-            type -> type.getName().matches("io\\.nonet\\.scenarios\\.trial\\.(Trial|internal\\.DryRun)(\\$.*)?"));
-
-    private static final DescribedPredicate<JavaClass> CHECKER = JavaClass.Predicates.resideInAnyPackage(
-            "io.nonet.trial..", "io.nonet.scenarios.trial..", "io.nonet.pipeline..");
-
-    /** A package and the one named {@code internal} below it are one unit, of which only the first is promised. */
-    private static final SliceAssignment PACKAGES = new SliceAssignment() {
-        @Override
-        public SliceIdentifier getIdentifierOf(JavaClass type) {
-            String name = type.getPackageName();
-            return name.startsWith("io.nonet.")
-                    ? SliceIdentifier.of(name.replaceFirst("\\.internal$", ""))
-                    : SliceIdentifier.ignore();
-        }
-
-        @Override
-        public String getDescription() {
-            return "packages";
-        }
-    };
-
-    @ArchTest
-    public static final ArchRule packagesHaveNoCycles = slices().assignedFrom(PACKAGES)
-            .should()
-            .beFreeOfCycles()
-            // The builder of a topology reads the templates of the user's repository.
-            .ignoreDependency(
-                    JavaClass.Predicates.resideInAPackage("io.nonet.topology"),
-                    JavaClass.Predicates.resideInAPackage("io.nonet.topology.internal.template"))
-            // The facade of a trial shares its package with the public values that the parts take.
-            .ignoreDependency(TRIAL_FACADE, JavaClass.Predicates.resideInAPackage("io.nonet.trial.internal.."));
-
-    /** The harness works, and can be read, without the checker of jobs that stands on it. Only the command has both. */
-    @ArchTest
-    public static final ArchRule theHarnessDoesNotKnowTheChecker = noClasses()
-            .that(not(CHECKER))
-            .and()
-            .resideOutsideOfPackage("io.nonet.cli..")
-            .should()
-            .dependOnClassesThat(CHECKER)
-            .allowEmptyShould(true);
-
     @ArchTest
     public static final ArchRule nothingSleeps = noClasses().should().callMethodWhere(calls(Thread.class, "sleep"));
 
@@ -133,7 +85,7 @@ public final class HouseRules {
     private static final String WRITERS = String.join(
             "|",
             // The mechanism, and those that ask it first.
-            "OutputFile|OwnerOnly|NodeCopy|Snapshots|VaultStorage",
+            "OutputFile|Folders|OwnerOnly|NodeCopy|Snapshots|VaultStorage",
             // What the user asks for: init creates only new files, and --fix --write changes a job file.
             "InitCommand|OriginalFile",
             // The folder of a run.
@@ -161,7 +113,7 @@ public final class HouseRules {
                         .matches(
                                 "java\\.nio\\.file\\.Files\\.(write.*|delete.*|move|copy|newOutputStream|newBufferedWriter|newByteChannel)"
                                         + "|java\\.io\\.File\\.(delete.*|renameTo)|java\\.io\\.(FileWriter|RandomAccessFile)\\.<init>"
-                                        + "|java\\.nio\\.channels\\.FileChannel\\.open|.*\\.OwnerOnly\\.(write|replace)");
+                                        + "|java\\.nio\\.channels\\.FileChannel\\.open|.*\\.OwnerOnly\\.(write|replace)|.*\\.Folders\\.delete");
     }
 
     /** For modules that take all times from the timeline. */

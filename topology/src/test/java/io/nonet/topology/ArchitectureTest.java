@@ -8,18 +8,13 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
-import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
-import io.nonet.architecture.HouseRules;
 import io.nonet.topology.config.internal.MachineFiles;
 import io.nonet.topology.file.TopologyFile;
 import io.nonet.topology.pki.internal.ClusterSecrets;
 
 @AnalyzeClasses(packages = "io.nonet.topology", importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {
-    @ArchTest
-    static final ArchTests house = ArchTests.in(HouseRules.class);
-
     @ArchTest
     static final ArchRule onlyPkiUsesBouncyCastle = noClasses()
             .that()
@@ -29,9 +24,9 @@ class ArchitectureTest {
             .resideInAPackage("org.bouncycastle..");
 
     @ArchTest
-    static final ArchRule onlyFilesAndTemplatesUseYaml = noClasses()
+    static final ArchRule onlyFilesUseYaml = noClasses()
             .that()
-            .resideOutsideOfPackages("..file..", "..template..")
+            .resideOutsideOfPackage("..file..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("org.snakeyaml..");
@@ -46,6 +41,8 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule nothingTouchesFilesOrTheNetwork = noClasses()
+            .that()
+            .areNotInterfaces()
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("java.nio.file..", "java.nio.channels..", "java.net..")

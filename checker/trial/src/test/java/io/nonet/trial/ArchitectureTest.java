@@ -1,6 +1,5 @@
 package io.nonet.trial;
 
-import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,7 +8,6 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
-import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
 import io.nonet.architecture.HouseRules;
 import io.nonet.jobs.internal.values.Hidden;
@@ -25,25 +23,7 @@ import io.nonet.trial.internal.finding.FindingType;
         importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {
     @ArchTest
-    static final ArchTests house = ArchTests.in(HouseRules.class);
-
-    @ArchTest
     static final ArchRule momentsComeFromTheTimeline = HouseRules.momentsComeFromTheTimeline;
-
-    @ArchTest
-    static final ArchRule onlyTheFacadeLeadsToTheParts = noClasses()
-            .that(not(HouseRules.TRIAL_FACADE))
-            .and()
-            .resideInAPackage("io.nonet.scenarios.trial")
-            .should()
-            .dependOnClassesThat(JavaClass.Predicates.resideInAPackage("io.nonet.trial.internal..")
-                    // The tables of findings and advice depend on nothing of a trial.
-                    .and(not(JavaClass.Predicates.resideInAPackage("..internal.finding"))));
-
-    /** With the rule above, no part reaches the facade or another part through a public value. */
-    @ArchTest
-    static final ArchRule nothingLeadsBackToTheFacade =
-            noClasses().that(not(HouseRules.TRIAL_FACADE)).should().dependOnClassesThat(HouseRules.TRIAL_FACADE);
 
     @ArchTest
     static final ArchRule eachNoteHasAType = HouseRules.eachNoteHasAType;

@@ -1,11 +1,10 @@
 package io.nonet.cluster.internal;
 
+import io.nonet.support.internal.Folders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.stream.Stream;
 
 /** A folder that only this user can read. It is removed when it is closed, on Ctrl-C, or by the next launch if this process is killed. */
 public final class TemporaryFolder implements AutoCloseable {
@@ -27,11 +26,8 @@ public final class TemporaryFolder implements AutoCloseable {
     }
 
     private void delete() {
-        try (Stream<Path> files = Files.walk(path)) {
-            // In reverse order, so that a folder comes after its files.
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
+        try {
+            Folders.delete(path);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

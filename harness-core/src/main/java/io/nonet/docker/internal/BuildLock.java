@@ -1,7 +1,7 @@
 package io.nonet.docker.internal;
 
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.cluster.internal.Sha256;
+import io.nonet.support.internal.Sha256;
 import io.nonet.cluster.internal.Ticker;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.image.internal.BuildProgress;

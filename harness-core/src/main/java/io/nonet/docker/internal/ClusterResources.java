@@ -5,7 +5,6 @@ import io.nonet.cluster.internal.Lease;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.TopologyText;
 import io.nonet.cluster.internal.Waiting;
-import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import io.nonet.topology.internal.Addresses;
 import java.time.Duration;
@@ -20,9 +19,7 @@ import java.util.stream.Stream;
 import nonet.internal.com.github.dockerjava.api.DockerClient;
 import nonet.internal.com.github.dockerjava.api.command.InspectVolumeResponse;
 import nonet.internal.com.github.dockerjava.api.exception.DockerException;
-import nonet.internal.com.github.dockerjava.api.model.Bind;
 import nonet.internal.com.github.dockerjava.api.model.Container;
-import nonet.internal.com.github.dockerjava.api.model.HostConfig;
 import nonet.internal.com.github.dockerjava.api.model.Network;
 import org.awaitility.core.ConditionTimeoutException;
 
@@ -36,22 +33,6 @@ record ClusterResources(
 
     /** How long another process may take to remove a container. */
     private static final Duration OTHER_REMOVAL = Duration.ofSeconds(30);
-
-    private static final int CGROUPS_SECONDS = 20;
-    /** {@code $0} is the cluster. {@code $1} is the number of seconds to wait for killed processes to leave their cgroups. */
-    private static final String REMOVE_CGROUPS = """
-            deadline=$(($(date +%s) + $1))
-            groups() { find /sys/fs/cgroup -maxdepth 3 -path "*/nonet/$0"; }
-            while :; do
-                {
-                    groups | while read -r group; do find $group -depth -type d -exec rmdir {} +; done
-                    find /sys/fs/cgroup -maxdepth 2 -name nonet -exec rmdir {} +
-                } 2>/dev/null
-                [ -n "$(groups)" ] || exit 0
-                [ $(date +%s) -lt $deadline ] || exit 1
-                sleep 0.1
-            done
-            """;
 
     /** Finds the resources of all clusters, ordered by name. */
     static List<ClusterResources> findAll(DockerClient docker) {
@@ -111,29 +92,12 @@ record ClusterResources(
         return containers.size() + volumes.size() + networks.size();
     }
 
-    /**
-     * Whether the host's cgroup tree may contain cgroups of Nomad clients: only for clusters without {@link Labels#OWN_CONTROL_GROUPS}.
-     * The clients' containers may already be removed.
-     */
-    private boolean mayHaveHostCgroups() {
-        return labels().noneMatch(labels -> labels.containsKey(Labels.OWN_CONTROL_GROUPS))
-                && (labels().anyMatch(labels -> Role.NOMAD_CLIENT.label().equals(labels.get(Labels.ROLE)))
-                        || topology()
-                                .filter(known -> !known.nomadClients().isEmpty())
-                                .isPresent());
-    }
-
     Stream<Map<String, String>> labels() {
         return Stream.of(
                         containers.stream().map(Container::getLabels),
                         volumes.stream().map(InspectVolumeResponse::getLabels),
                         networks.stream().map(Network::getLabels))
                 .flatMap(labels -> labels);
-    }
-
-    /** The id of an image for a helper container: the image of the cluster's containers, else any machine image. */
-    private Optional<String> helperImage(DockerClient docker) {
-        return containers.stream().map(Container::getImageId).findFirst().or(() -> MachineImage.anyId(docker));
     }
 
     /** The id of the image of a node; empty if no node has a container. */
@@ -228,7 +192,7 @@ record ClusterResources(
                 removed += now.removeAll(docker);
             } catch (EnvironmentUnusableException e) {
                 // A launch may have given a volume or the network to a new container since.
-                if (round == ROUNDS || now.mayHaveHostCgroups()) {
+                if (round == ROUNDS) {
                     throw e;
                 }
             }
@@ -240,8 +204,6 @@ record ClusterResources(
 
     /** Removes these resources and returns their number. Containers go first, because they use the others. */
     int removeAll(DockerClient docker) {
-        boolean hostCgroups = mayHaveHostCgroups();
-        Optional<String> image = hostCgroups ? helperImage(docker) : Optional.empty();
         List<StoreVolume> emptyStores = StoreVolume.emptyIn(docker, containers);
         Waiting.uninterruptibly(() -> {
             // A process that still uses the relay makes a new one, as long as there are nodes.
@@ -252,17 +214,12 @@ record ClusterResources(
             awaitContainersGone(docker);
         });
         emptyStores.forEach(store -> store.remove(docker));
-        image.ifPresent(id -> removeHostCgroups(docker, id));
         // If this is killed, the mark must still be there for the next launch.
         volumes.stream()
                 .sorted(Comparator.comparing(volume -> volume.getLabels().containsKey(Labels.TEMPORARY)))
                 .forEach(volume -> Removal.ifPresent(
                         () -> docker.removeVolumeCmd(volume.getName()).exec()));
-        // The network goes last: if this is interrupted, the next removal needs its topology label to find the cgroups.
         networks.forEach(network -> Removal.ofNetwork(docker, network.getId()));
-        if (hostCgroups && image.isEmpty()) {
-            throw cgroupsLeft("may be left, but there is no image to check this with; look in");
-        }
         return count();
     }
 
@@ -283,33 +240,5 @@ record ClusterResources(
         } catch (ConditionTimeoutException | DockerException e) {
             // The engine then refuses to remove what they use, and says why.
         }
-    }
-
-    /**
-     * Removes the cgroups that a cluster of version 0.1 has in the host's tree, on cgroup v1: they outlive the containers of its Nomad
-     * clients. Newer clusters have none there. Uses a container, so that it also works if the engine is on another host.
-     *
-     * @throws EnvironmentUnusableException if a cgroup cannot be removed in time
-     */
-    private void removeHostCgroups(DockerClient docker, String image) {
-        try (TemporaryContainer container = TemporaryContainer.create(
-                docker,
-                image,
-                settings -> settings.withEntrypoint(
-                                "sh", "-c", REMOVE_CGROUPS, cluster, Integer.toString(CGROUPS_SECONDS / 2))
-                        .withLabels(Map.of(Labels.CLUSTER, cluster))
-                        .withHostConfig(HostConfig.newHostConfig()
-                                .withNetworkMode("none")
-                                .withBinds(Bind.parse("/sys/fs/cgroup:/sys/fs/cgroup"))))) {
-            if (container.run(CGROUPS_SECONDS) != 0) {
-                throw cgroupsLeft("could not be removed from");
-            }
-        }
-    }
-
-    private EnvironmentUnusableException cgroupsLeft(String how) {
-        return new EnvironmentUnusableException(
-                "Cgroups of cluster " + cluster + " " + how + " /sys/fs/cgroup/*/nonet/" + cluster + ".",
-                "End the processes listed in their cgroup.procs, then remove the folders with rmdir, the innermost first.");
     }
 }

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.nonet.client.internal.Json;
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.cluster.internal.Sha256;
+import io.nonet.support.internal.Sha256;
 import io.nonet.support.internal.FileErrors;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -80,7 +80,7 @@ final class ImageMaker {
     }
 
     private boolean pull(ImageRecipe recipe) {
-        if ("no".equals(environment.get(Scripts.INSTALL)) && recipe.canBeBuilt()) {
+        if (!new Scripts(environment).mayBuild() && recipe.canBeBuilt()) {
             throw new EnvironmentUnusableException(
                     "The engine lacks the image " + recipe.name() + ", or has an older one.",
                     "Leave out --no-install, or unset " + Scripts.INSTALL + ". Nonet then makes the image, once.");

@@ -2,7 +2,7 @@ package io.nonet.docker.internal;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nonet.cluster.internal.Sha256;
+import io.nonet.support.internal.Sha256;
 import io.nonet.cluster.internal.UnfinishedFile;
 import io.nonet.topology.Driver;
 import io.nonet.topology.NodeSpec;

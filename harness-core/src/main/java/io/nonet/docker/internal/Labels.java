@@ -52,9 +52,6 @@ public final class Labels {
     /** On one of the {@link GatewayContainers}: its address. */
     static final String GATEWAY = "nonet.gateway";
 
-    /** Set if the machines' cgroups are removed with them. Clusters of version 0.1 have theirs in the host's cgroup tree. */
-    static final String OWN_CONTROL_GROUPS = "nonet.own-control-groups";
-
     private Labels() {}
 
     public static Map<String, String> of(String cluster, Lease lease) {
@@ -65,7 +62,6 @@ public final class Labels {
         labels.put(OWNER, lease.owner().toString());
         labels.put(DETACHED, Boolean.toString(lease.detached()));
         labels.put(DIRECTORY, lease.directory().toString());
-        labels.put(OWN_CONTROL_GROUPS, "true");
         return labels;
     }
 

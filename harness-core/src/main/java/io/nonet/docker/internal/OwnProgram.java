@@ -4,7 +4,7 @@ import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.internal.CacheFolder;
-import io.nonet.cluster.internal.Sha256;
+import io.nonet.support.internal.Sha256;
 import io.nonet.cluster.internal.UnfinishedFile;
 import io.nonet.image.internal.Program;
 import io.nonet.support.internal.FileErrors;

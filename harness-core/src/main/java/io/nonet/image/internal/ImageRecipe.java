@@ -3,7 +3,7 @@ package io.nonet.image.internal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
-import io.nonet.cluster.internal.Sha256;
+import io.nonet.support.internal.Sha256;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Versions;
 import java.io.IOException;

@@ -7,7 +7,7 @@ import io.nonet.client.internal.Download;
 import io.nonet.client.internal.Proxies;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.CacheFolder;
-import io.nonet.cluster.internal.Sha256;
+import io.nonet.support.internal.Sha256;
 import io.nonet.cluster.internal.UnfinishedFile;
 import java.io.IOException;
 import java.io.InputStream;

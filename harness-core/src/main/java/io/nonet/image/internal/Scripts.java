@@ -3,6 +3,7 @@ package io.nonet.image.internal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import io.nonet.support.internal.Folders;
 import io.nonet.client.internal.InterruptWatch;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.Owner;
@@ -11,11 +12,9 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * Runs the scripts of the folder {@code images}, which need Bash. They are only for a host that lacks something: a running engine, a registry
@@ -27,6 +26,11 @@ public record Scripts(Map<String, String> environment) {
 
     /** The start of the line in which a script says what to do about its failure. */
     private static final String REMEDY = "\n  What to do: ";
+
+    /** False if the user has forbidden Nonet to install or build anything, as {@code --no-install} does. */
+    public boolean mayBuild() {
+        return !"no".equals(environment.get(INSTALL));
+    }
 
     /** Installs and starts Docker, as root on Linux. Elsewhere it says how. */
     public void startEngine(Consumer<String> progress) {
@@ -56,7 +60,7 @@ public record Scripts(Map<String, String> environment) {
                     throw failure(lastWords, exitCode);
                 }
             } finally {
-                delete(folder);
+                Folders.delete(folder);
             }
         } catch (IOException e) {
             throw new EnvironmentUnusableException(
@@ -74,14 +78,6 @@ public record Scripts(Map<String, String> environment) {
             Path copy = folder.resolve(file.getKey());
             Files.createDirectories(requireNonNull(copy.getParent()));
             Files.write(copy, file.getValue());
-        }
-    }
-
-    private static void delete(Path folder) throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
         }
     }
 

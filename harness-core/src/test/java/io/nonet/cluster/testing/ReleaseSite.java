@@ -2,7 +2,7 @@ package io.nonet.cluster.testing;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.nonet.cluster.internal.Sha256;
+import io.nonet.support.internal.Sha256;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;

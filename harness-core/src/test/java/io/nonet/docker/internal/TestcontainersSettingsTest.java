@@ -3,7 +3,7 @@ package io.nonet.docker.internal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.cluster.internal.Sha256;
+import io.nonet.support.internal.Sha256;
 import io.nonet.topology.Topology;
 import java.io.IOException;
 import java.nio.file.Files;

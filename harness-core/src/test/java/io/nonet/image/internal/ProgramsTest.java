@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.FileArchive;
-import io.nonet.cluster.internal.Sha256;
+import io.nonet.support.internal.Sha256;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.cluster.testing.FakePublisher;
 import io.nonet.cluster.testing.ReleaseSite;

@@ -30,7 +30,7 @@ import org.awaitility.core.ConditionTimeoutException;
  * The base of all mechanisms that change one node. Runs commands there, waits for conditions, and checks agents.
  *
  * <p>A subclass checks its target, injects and heals the fault, and proves both. {@code heal} must be safe to repeat, since it also runs
- * after an injection that failed halfway. A fault that changes something on the node needs an {@link AgentFault.Leftover}. One that lets its
+ * after an injection that failed halfway. A fault that changes something on the node needs an {@link Leftover}. One that lets its
  * agent work overrides its {@code footprint}, so that schedules may overlap it with faults that need this agent.
  *
  * <p>Nodes have bash, perl, curl, nft, strace and prlimit, but no dig. Rules for nft need a table of their own, because Nonet replaces the

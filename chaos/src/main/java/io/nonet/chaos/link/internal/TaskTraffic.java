@@ -41,10 +41,10 @@ public record TaskTraffic(Cluster cluster, Machines clusterMachines) {
      */
     private static final Duration ORDER_TIMEOUT = Duration.ofSeconds(10);
 
-    /** Prints why an order is not in place. The scripts of earlier releases have neither {@code Orders.pm} nor the command. */
+    /** Prints why an order is not in place. */
     public static final String CHECK = """
             nft list counter ip nonet_tasks "$1" >/dev/null 2>&1 || exec echo its rules are gone
-            [ ! -e "$0Orders.pm" ] || perl "$0main.pl" check "$1" 2>&1 || echo its scripts fail""";
+            perl "$0main.pl" check "$1" 2>&1 || echo its scripts fail""";
 
     /** A node that is no client gets only the orders that concern it. */
     public static final String IF_ORDERED = "grep -qs \"\\\"$1\\\":{\" \"$0state\" || exit 0\n";

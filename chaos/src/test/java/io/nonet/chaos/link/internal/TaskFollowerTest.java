@@ -140,11 +140,6 @@ class TaskFollowerTest {
         client.write("state", "{");
         assertThat(client.exec(check)).contains("scripts fail");
 
-        client.delete("Orders.pm");
-        assertThat(client.exec(check))
-                .as("with the scripts of an earlier release")
-                .isEmpty();
-
         client.delete("table");
         assertThat(client.exec(check)).contains("rules are gone");
     }

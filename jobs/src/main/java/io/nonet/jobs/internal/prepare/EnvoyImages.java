@@ -6,7 +6,6 @@ import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.Machines;
 import io.nonet.jobs.internal.image.ClusterImages;
 import io.nonet.jobs.internal.image.MissingImageException;
-import io.nonet.jobs.internal.image.PauseImage;
 import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.jobs.internal.model.ProxyBlock;
 import io.nonet.topology.Driver;
@@ -28,7 +27,6 @@ public final class EnvoyImages {
      */
     public static void provide(Cluster cluster, Machines machines) {
         provide(cluster, machines, List.of(ProxyBlock.SIDECAR_IMAGE, ProxyBlock.GATEWAY_IMAGE));
-        PauseImage.provide(cluster, machines);
     }
 
     /** Prepares the clients for the sidecars and gateways of one job. */

@@ -11,10 +11,8 @@ import io.nonet.docker.internal.RegistryLogin;
 import io.nonet.jobs.internal.KeptData;
 import io.nonet.jobs.internal.image.ClusterImages;
 import io.nonet.jobs.internal.image.MissingImageException;
-import io.nonet.jobs.internal.image.PauseImage;
 import io.nonet.jobs.internal.image.TaskImages;
 import io.nonet.jobs.internal.model.DriverSettings;
-import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobEditor;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.JobReader;
@@ -68,14 +66,7 @@ final class JobImages {
             TaskImages.of(task).ifPresent(image -> images.provide(task, image, editor));
         }
         EnvoyImages.provide(cluster, machines, spec);
-        if (job.groups().stream().anyMatch(JobImages::needsPause)) {
-            data.once("pause image", () -> PauseImage.provide(cluster, machines));
-        }
         return editor.spec();
-    }
-
-    private static boolean needsPause(GroupBlock group) {
-        return group.isInBridge() && (group.uses("docker") || !group.proxies().isEmpty());
     }
 
     private void provide(TaskBlock task, String image, JobEditor editor) {

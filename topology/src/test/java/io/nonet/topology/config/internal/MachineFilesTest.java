@@ -3,6 +3,7 @@ package io.nonet.topology.config.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nonet.topology.settings.internal.ConfigurationFiles;
 import io.nonet.topology.Agent;
 import io.nonet.topology.ConfigurationFile;
 import io.nonet.topology.Driver;
@@ -185,7 +186,7 @@ class MachineFilesTest {
                     .fieldNames()
                     .forEachRemaining(key -> {
                         if (!free.contains(key)) {
-                            assertThatThrownBy(() -> ConfigurationFile.of(agent, "x.hcl", key + " = 1"))
+                            assertThatThrownBy(() -> ConfigurationFiles.requireUsable(ConfigurationFile.of(agent, "x.hcl", key + " = 1")))
                                     .as(key)
                                     .isInstanceOf(TopologyException.class);
                         }

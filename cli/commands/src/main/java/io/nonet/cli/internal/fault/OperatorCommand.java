@@ -1,5 +1,6 @@
 package io.nonet.cli.internal.fault;
 
+import io.nonet.image.internal.Scripts;
 import io.nonet.chaos.Injections;
 import io.nonet.cli.internal.command.CliCommand.ClusterCommand;
 import io.nonet.cli.internal.command.ExitCode;
@@ -93,7 +94,7 @@ public abstract class OperatorCommand extends ClusterCommand implements Operator
 
         @Override
         public boolean mayBuild() {
-            return !"no".equals(context.environment().get("NONET_INSTALL"));
+            return new Scripts(context.environment()).mayBuild();
         }
     }
 

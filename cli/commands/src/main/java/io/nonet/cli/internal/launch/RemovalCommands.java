@@ -31,7 +31,7 @@ public final class RemovalCommands {
             header = "Remove a cluster.",
             description = {
                 "Removes a cluster and everything that belongs to it, even if only parts of it exist:"
-                        + " containers, volumes, network, control groups and certificates. It first saves the agents' logs for the cluster's report. Safe to repeat.",
+                        + " containers, volumes, network and certificates. It first saves the agents' logs for the cluster's report. Safe to repeat.",
                 "A cluster that nonet up launched in another project's folder stays, as long as that folder exists.",
                 "On DigitalOcean it removes a run's droplets, VPC, firewall, key and tags, even after an"
                         + " interrupted launch or removal. A cluster that was launched from this folder does not need --on."

@@ -1,4 +1,4 @@
-package io.nonet.cluster.internal;
+package io.nonet.support.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
