@@ -1,6 +1,7 @@
 package io.nonet.chaos;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.databind.annotation.JsonTypeIdResolver;
 import io.nonet.chaos.link.LinkFault;
 import io.nonet.chaos.link.Way;
 import io.nonet.cluster.Service;
@@ -16,7 +17,8 @@ import java.util.stream.Collectors;
  *
  * <p>Each type of fault is a record, which can be saved as JSON. {@code docs/internals/extending.md} says how to add one.
  */
-@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
+@JsonTypeInfo(use = JsonTypeInfo.Id.CUSTOM, property = "type")
+@JsonTypeIdResolver(TypeNames.class)
 public sealed interface Fault permits NetworkFault, NodeFault, ServiceFault, TaskPartition {
 
     /** The kind of fault, such as {@code partition} or {@code kill}. */

@@ -34,7 +34,6 @@ import io.nonet.cli.internal.test.ReportCommand;
 import io.nonet.cli.internal.test.ScenarioCommand;
 import io.nonet.cli.internal.trial.InitCommand;
 import io.nonet.cli.internal.trial.RehearseCommand;
-import io.nonet.cli.internal.trial.StartedJobs;
 import io.nonet.cli.internal.trial.TryCommand;
 import io.nonet.cli.internal.up.UpCommand;
 import io.nonet.cli.internal.use.EnvCommand;
@@ -99,7 +98,7 @@ final class Main implements Callable<Integer> {
     private static final Map<String, Supplier<CliCommand>> COMMANDS = new LinkedHashMap<>();
 
     static {
-        COMMANDS.put("up", () -> new UpCommand(new StartedJobs()));
+        COMMANDS.put("up", UpCommand::new);
         COMMANDS.put("status", StatusCommand::new);
         COMMANDS.put("list", ListCommand::new);
         COMMANDS.put("env", EnvCommand::new);

@@ -10,7 +10,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
-import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
@@ -19,6 +18,7 @@ import io.nonet.chaos.Injection;
 import io.nonet.chaos.Injections;
 import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cli.internal.command.Terminal;
+import io.nonet.cli.internal.up.UpJobs;
 import io.nonet.cluster.CertificateRotation;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.NodeChanges;
@@ -33,7 +33,9 @@ import io.nonet.procedures.internal.Reconfiguration;
 import java.io.FileDescriptor;
 import java.util.Map;
 
-@AnalyzeClasses(packages = "io.nonet.cli", importOptions = DoNotIncludeTests.class)
+@AnalyzeClasses(
+        packages = {"io.nonet.cli", "io.nonet.histories.internal.command"},
+        importOptions = LayoutTest.OnlyTheProduct.class)
 class ArchitectureTest {
     @ArchTest
     static final ArchRule onlyTheTerminalHasTheirDescriptors = noClasses()
@@ -80,7 +82,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule onlyTheOperatorChangesACluster = noClasses()
             .that()
-            .resideOutsideOfPackages("..cli.internal.selftest..", "..cli.internal.test..")
+            .resideOutsideOfPackages("..cli.internal.selftest..", "..cli.internal.test..", "..histories..")
             .should()
             .accessTargetWhere(describe(
                     "it changes a cluster; add a method to Operator",
@@ -92,7 +94,7 @@ class ArchitectureTest {
     static void publicTypesAreUsedByAnotherPackage(JavaClasses classes) {
         assertThat(classes.stream()
                         .filter(one -> one.getModifiers().contains(JavaModifier.PUBLIC))
-                        .filter(one -> one.isTopLevelClass() && !one.isEquivalentTo(Main.class))
+                        .filter(one -> one.isTopLevelClass() && !one.isAssignableTo(UpJobs.class)) // a service
                         // A class such as RemovalCommands is public for its nested commands.
                         .filter(one -> classes.stream()
                                 .filter(part ->

@@ -60,7 +60,8 @@ class ClusterTestsTest {
 
         assertThat(TestSources.onContainers())
                 .isNotEmpty()
-                .allMatch(file -> pom.contains("<dependency>io.nonet:nonet-" + file.substring(0, file.indexOf('/'))));
+                .allMatch(file -> pom.contains("<dependency>io.nonet:nonet-"
+                        + ROOT.resolve(file.replaceFirst("/src/.*", "")).getFileName()));
     }
 
     @Test

@@ -24,7 +24,7 @@ class DocumentationTest {
             Pattern.compile("(?<![\\w/-])(?:\\.\\./)*(docs/[\\w/-]+\\.md\\b(?:#[\\w-]+)?)");
     /** The files of the product, from the root of the project: main code, POMs, scripts and examples. */
     private static final Pattern PRODUCT = Pattern.compile(
-            "[^/]+/src/main/.*|([^/]+/)?pom\\.xml|action\\.yml|nonet|scenarios/[^/]+|(images|integrations|hosts|examples)/.*");
+            "([^/]+/){1,2}src/main/.*|([^/]+/){0,2}pom\\.xml|action\\.yml|nonet|scenarios/[^/]+|(images|integrations|dev/hosts|examples)/.*");
 
     private static final Pattern CLASS = Pattern.compile("(?m)^(?:\\w+ )*class (\\w+)");
 

@@ -93,11 +93,14 @@ class LayoutTest {
         List<String> harness = sourcesIn(HARNESS);
         List<String> others = sourcesIn(List.of("checker", "extras"));
 
-        assertThat(classes.stream().map(JavaClass::getName)).containsAll(harness).containsAll(others);
+        assertThat(classes.stream().map(JavaClass::getName))
+                .containsAll(harness)
+                .containsAll(others);
         noClasses()
                 .that(describe("are of the harness", type -> harness.contains(outermost(type))))
                 .should()
-                .dependOnClassesThat(describe("are of the checker or an extra", type -> others.contains(outermost(type))))
+                .dependOnClassesThat(
+                        describe("are of the checker or an extra", type -> others.contains(outermost(type))))
                 .check(classes);
     }
 
@@ -130,7 +133,9 @@ class LayoutTest {
         return new SliceAssignment() {
             @Override
             public SliceIdentifier getIdentifierOf(JavaClass type) {
-                return type.getName().startsWith("io.nonet.") ? SliceIdentifier.of(name.apply(type)) : SliceIdentifier.ignore();
+                return type.getName().startsWith("io.nonet.")
+                        ? SliceIdentifier.of(name.apply(type))
+                        : SliceIdentifier.ignore();
             }
 
             @Override

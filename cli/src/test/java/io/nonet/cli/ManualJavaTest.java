@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ManualJavaTest {
     /** The pages that quote Nonet's own code, whole or in part, each with the module that has it. */
     private static final Map<String, String> QUOTING =
-            Map.of("docs/scenarios.md", "scenarios", "docs/internals/extending.md", "trial");
+            Map.of("docs/scenarios.md", "scenarios", "docs/internals/extending.md", "checker/trial");
 
     /** What a block without imports may take for granted. Its arguments are a name, members, and statements. */
     private static final String SURROUNDINGS = """

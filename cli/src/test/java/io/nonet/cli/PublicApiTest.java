@@ -49,7 +49,8 @@ class PublicApiTest {
         Set<JavaClass> reached = reachedByTheManual();
 
         assertThat(publicTypes().filter(type -> !reached.contains(type)).map(JavaClass::getName))
-                .as("Make these package-private, or move them below internal. If users need one, show it in the manual.")
+                .as(
+                        "Make these package-private, or move them below internal. If users need one, show it in the manual.")
                 .isEmpty();
     }
 

@@ -17,8 +17,10 @@ final class TestSources {
 
     /** The files of all modules whose path from the root matches, as such paths. */
     static List<String> matching(String pattern) throws IOException {
-        try (Stream<Path> modules = Files.list(ROOT)) {
-            return modules.map(module -> module.resolve("src"))
+        try (Stream<Path> modules = Files.walk(ROOT, 2)) {
+            return modules.filter(folder -> !folder.startsWith(ROOT.resolve("examples")))
+                    .filter(folder -> Files.exists(folder.resolve("pom.xml")))
+                    .map(module -> module.resolve("src"))
                     .filter(Files::isDirectory)
                     .flatMap(TestSources::filesIn)
                     .map(file -> ROOT.relativize(file).toString())
@@ -29,7 +31,7 @@ final class TestSources {
 
     /** Those of the classes that {@code ./nonet verify --all} runs on containers. */
     static List<String> onContainers() throws IOException {
-        return matching("scenarios/src/main/.*Scenario\\.java|.*/src/test/.*(?<!/LiveDroplets)IT\\.java");
+        return matching(".*/src/main/.*\\wScenario\\.java|.*/src/test/.*(?<!/LiveDroplets)IT\\.java");
     }
 
     static String className(String file) {

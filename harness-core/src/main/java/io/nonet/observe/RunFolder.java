@@ -3,10 +3,10 @@ package io.nonet.observe;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import io.nonet.support.internal.Folders;
 import io.nonet.observe.files.internal.OwnerOnly;
 import io.nonet.observe.files.internal.RunFileException;
 import io.nonet.support.internal.FileErrors;
+import io.nonet.support.internal.Folders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileAlreadyExistsException;

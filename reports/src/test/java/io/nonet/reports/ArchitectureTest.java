@@ -23,6 +23,7 @@ class ArchitectureTest {
                     "are of nonet, and neither of reports nor of what was observed",
                     type -> type.getPackageName().startsWith("io.nonet.")
                             && !type.getPackageName().startsWith("io.nonet.reports")
+                            && !type.getPackageName().startsWith("io.nonet.support")
                             && !type.getPackageName().startsWith("io.nonet.observe")))
             .orShould()
             .dependOnClassesThat()

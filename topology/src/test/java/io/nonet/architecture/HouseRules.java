@@ -85,7 +85,7 @@ public final class HouseRules {
     private static final String WRITERS = String.join(
             "|",
             // The mechanism, and those that ask it first.
-            "OutputFile|Folders|OwnerOnly|NodeCopy|Snapshots|VaultStorage",
+            "OutputFile|Folders|OwnerOnly|NodeCopy|ClusterSnapshots|VaultStorage",
             // What the user asks for: init creates only new files, and --fix --write changes a job file.
             "InitCommand|OriginalFile",
             // The folder of a run.

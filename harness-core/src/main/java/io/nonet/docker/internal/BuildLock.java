@@ -1,11 +1,11 @@
 package io.nonet.docker.internal;
 
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.support.internal.Sha256;
 import io.nonet.cluster.internal.Ticker;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.image.internal.BuildProgress;
 import io.nonet.image.internal.ImageRecipe;
+import io.nonet.support.internal.Sha256;
 import java.time.Duration;
 import java.util.Optional;
 import nonet.internal.com.github.dockerjava.api.DockerClient;

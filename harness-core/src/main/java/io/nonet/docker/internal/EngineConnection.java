@@ -28,7 +28,7 @@ import nonet.internal.com.github.dockerjava.core.LocalDirectorySSLConfig;
 import org.jspecify.annotations.Nullable;
 
 /** The address of a container engine, and the clients that call it. {@link EngineChoice} finds the one of this process. */
-public final class EngineConnection {
+final class EngineConnection {
     /** The socket of an engine that runs as root on this host. */
     private static final Path DEFAULT_SOCKET = Path.of("/var/run/docker.sock");
 

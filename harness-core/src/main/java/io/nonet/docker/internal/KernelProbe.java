@@ -2,8 +2,8 @@ package io.nonet.docker.internal;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nonet.support.internal.Sha256;
 import io.nonet.cluster.internal.UnfinishedFile;
+import io.nonet.support.internal.Sha256;
 import io.nonet.topology.Driver;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;

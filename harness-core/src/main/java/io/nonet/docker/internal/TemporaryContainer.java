@@ -15,7 +15,7 @@ import nonet.internal.com.github.dockerjava.api.model.HostConfig;
 import org.jspecify.annotations.Nullable;
 
 /** A short-lived helper container without a network. It is removed when this is closed or the process ends. */
-public final class TemporaryContainer implements AutoCloseable {
+final class TemporaryContainer implements AutoCloseable {
     /** The label by which the next launch finds it if this process is killed. */
     public static final String PROCESS = "nonet.process";
 

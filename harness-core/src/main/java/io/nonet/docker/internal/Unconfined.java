@@ -5,7 +5,7 @@ import nonet.internal.com.github.dockerjava.api.model.Capability;
 import nonet.internal.com.github.dockerjava.api.model.HostConfig;
 
 /** The Docker settings with which a container can use its Linux capabilities as freely as root on a real machine. */
-public final class Unconfined {
+final class Unconfined {
     static final String WITHOUT_APPARMOR = "apparmor=unconfined";
 
     /** The security options. SELinux's rules for containers would forbid the packet filter, mounts and the engine inside. */

@@ -3,11 +3,11 @@ package io.nonet.image.internal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import io.nonet.support.internal.Folders;
 import io.nonet.client.internal.InterruptWatch;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.Owner;
 import io.nonet.cluster.internal.ShutdownHook;
+import io.nonet.support.internal.Folders;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.FileArchive;
-import io.nonet.support.internal.Sha256;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.cluster.testing.FakePublisher;
 import io.nonet.cluster.testing.ReleaseSite;
+import io.nonet.support.internal.Sha256;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

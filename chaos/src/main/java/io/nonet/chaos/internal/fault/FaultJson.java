@@ -4,8 +4,6 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
-import io.nonet.chaos.Fault;
-import java.util.stream.Stream;
 
 /** The JSON form of faults, in the journal and in runs. */
 public final class FaultJson {
@@ -14,19 +12,7 @@ public final class FaultJson {
             .addModule(new JavaTimeModule())
             .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
             .disable(SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
-            .registerSubtypes(types().toArray(Class<?>[]::new))
             .build();
 
     private FaultJson() {}
-
-    /** The records that implement {@link Fault}. The annotation {@code JsonTypeName} of each is its name in a file. */
-    public static Stream<Class<?>> types() {
-        return typesBelow(Fault.class);
-    }
-
-    private static Stream<Class<?>> typesBelow(Class<?> type) {
-        return type.isSealed()
-                ? Stream.of(type.getPermittedSubclasses()).flatMap(FaultJson::typesBelow)
-                : Stream.of(type);
-    }
 }

@@ -1,6 +1,7 @@
 package io.nonet.chaos.internal.schedule;
 
 import io.nonet.chaos.Chaos;
+import io.nonet.chaos.Fault;
 import io.nonet.chaos.FaultException;
 import io.nonet.chaos.Injection;
 import io.nonet.chaos.UnsupportedFaultException;
@@ -41,22 +42,29 @@ import org.awaitility.core.TerminalFailureException;
  */
 public final class Nemesis {
     private final Cluster cluster;
-    private final Chaos injector;
+    private final Function<Fault, Injection> inject;
+    private final Runnable healAll;
     private final Function<Duration, List<String>> awaitReady;
     private final CountDownLatch stopped = new CountDownLatch(1);
     /** The last injected fault is first. */
     private final Deque<Injection> active = new ArrayDeque<>();
 
     /** @param awaitReady waits up to this long until the cluster is ready; returns why it is not */
-    Nemesis(Cluster cluster, Chaos injector, Function<Duration, List<String>> awaitReady) {
+    Nemesis(
+            Cluster cluster,
+            Function<Fault, Injection> inject,
+            Runnable healAll,
+            Function<Duration, List<String>> awaitReady) {
         this.cluster = cluster;
-        this.injector = injector;
+        this.inject = inject;
+        this.healAll = healAll;
         this.awaitReady = awaitReady;
     }
 
     /** A nemesis for this cluster, which may have been launched by another process. */
     public static Nemesis on(RunningCluster cluster) {
-        return new Nemesis(cluster, new FaultInjector(cluster), limit -> {
+        Chaos chaos = new FaultInjector(cluster);
+        return new Nemesis(cluster, chaos::inject, chaos::healAll, limit -> {
             try {
                 cluster.readiness().check().heal(limit);
                 return List.of();
@@ -101,7 +109,7 @@ public final class Nemesis {
                 });
             }
             active.clear();
-            attempt("all faults", problems, injector::healAll);
+            attempt("all faults", problems, healAll);
         }
         return problems;
     }
@@ -186,7 +194,7 @@ public final class Nemesis {
                     if (isStopped()) {
                         return;
                     }
-                    fault = injector.inject(entry.fault());
+                    fault = inject.apply(entry.fault());
                     active.push(fault);
                 }
                 injected.put(entry, fault);

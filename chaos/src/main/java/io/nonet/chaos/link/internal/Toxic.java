@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param stream "upstream" for data that the connecting node sends, "downstream" for data that it receives
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
-public record Toxic(String name, String type, String stream, Map<String, Long> attributes) {
+record Toxic(String name, String type, String stream, Map<String, Long> attributes) {
     /** The toxic of a fault, as {@link Effect#toxic} returns it: never empty. */
     static Optional<Toxic> of(String fault, String type, String stream, Map<String, Long> attributes) {
         return Optional.of(new Toxic(fault + "-" + type + "-" + stream, type, stream, attributes));

@@ -32,7 +32,7 @@ class NemesisTest {
     @BeforeEach
     void findCluster(@TempDir Path folder) {
         Cluster cluster = TestingCluster.in(folder).cluster();
-        nemesis = new Nemesis(cluster, faults.on(cluster), limit -> {
+        nemesis = new Nemesis(cluster, faults.on(cluster)::inject, () -> faults.record("heal all"), limit -> {
             faults.record("await ready");
             return unready;
         });

@@ -37,7 +37,7 @@ final class TestingClient {
         this.folder = folder;
         this.cluster = TestingCluster.in(folder).cluster();
         for (String name : TaskTraffic.SCRIPTS) {
-            copy("internal/task-traffic/" + name);
+            copy("task-traffic/" + name);
         }
         copy("testing-client.pl");
         program("nft", """

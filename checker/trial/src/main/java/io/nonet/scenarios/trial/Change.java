@@ -4,7 +4,6 @@ import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
 import io.nonet.topology.profiles.internal.AgentProfiles;
 import io.nonet.topology.profiles.internal.FolderReader;
-import io.nonet.trial.internal.rollout.AgentChange;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.List;
@@ -65,7 +64,12 @@ public final class Change {
         return snapshot;
     }
 
-    public AgentChange on(Topology running) {
+    /**
+     * The topology of a running cluster before this change.
+     *
+     * @throws IllegalArgumentException if the cluster is not like the old files
+     */
+    public Topology before(Topology running) {
         Topology from = files.isEmpty() ? running : withVersionsOf(running, files.get(0));
         if (!AgentProfiles.of(from)
                 .map(like -> like.profiles())
@@ -73,11 +77,16 @@ public final class Change {
             throw new IllegalArgumentException("Expected a cluster like "
                     + AgentProfiles.of(from).orElseThrow().folder() + ", found another");
         }
+        return from;
+    }
+
+    /** The topology of a running cluster after this change. */
+    public Topology after(Topology running) {
         Topology to = files.isEmpty() ? running : withVersionsOf(running, files.get(1));
         for (Map.Entry<Agent, String> version : versions.entrySet()) {
             to = to.withVersion(version.getKey(), version.getValue());
         }
-        return new AgentChange(from, to);
+        return to;
     }
 
     private static Topology withVersionsOf(Topology running, Topology derived) {

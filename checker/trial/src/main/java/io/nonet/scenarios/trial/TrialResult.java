@@ -2,13 +2,13 @@ package io.nonet.scenarios.trial;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nonet.jobs.internal.prepare.Substitutes;
 import io.nonet.observe.Diagnosis;
 import io.nonet.observe.Finding;
 import io.nonet.observe.Judged;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
 import io.nonet.reports.model.internal.ProblemWords;
+import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.trial.internal.finding.FindingType;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -21,6 +21,7 @@ import io.nonet.trial.internal.fix.Fix;
 import io.nonet.trial.internal.fix.FoundChanges;
 import io.nonet.trial.internal.fix.SameCluster;
 import io.nonet.trial.internal.git.OldFiles;
+import io.nonet.trial.internal.rollout.AgentChange;
 import io.nonet.trial.internal.round.RecordRequests;
 import io.nonet.trial.internal.run.Ending;
 import io.nonet.trial.internal.run.ParsedJobs;
@@ -179,7 +180,8 @@ public final class PlannedTrial implements Trial {
 
     @Override
     public TrialResult rehearse(Cluster cluster, Change change) {
-        PlannedChange planned = new PlannedChange(change.on(cluster.topology()), change.snapshot());
+        AgentChange agents = new AgentChange(change.before(cluster.topology()), change.after(cluster.topology()));
+        PlannedChange planned = new PlannedChange(agents, change.snapshot());
         planned.requirePossible();
         TrialRequest request = builder.build().rehearsing(planned);
         return planned.whyPointless()

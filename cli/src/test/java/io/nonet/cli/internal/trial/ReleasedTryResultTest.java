@@ -1,11 +1,11 @@
 package io.nonet.cli.internal.trial;
 
 import io.nonet.cli.ReleasedJson;
-import io.nonet.jobs.internal.prepare.Substitutes;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.RunFinished;
 import io.nonet.observe.internal.RunFileReader;
 import io.nonet.scenarios.trial.TrialResult;
+import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.trial.internal.run.TestingResults;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /** Writes a recorded {@code nonet up} with jobs as statements of a test. Its invocations have these names, each with one file. */
-public final class JobSteps {
+final class JobSteps {
 
     private final JavaSource java;
     private final Variables variables;

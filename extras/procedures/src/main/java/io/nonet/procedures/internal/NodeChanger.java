@@ -35,7 +35,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Implements {@link NodeChanges}, within the rules of {@link Operations}. */
-public final class NodeChanger implements NodeChanges {
+final class NodeChanger implements NodeChanges {
     private final RunningCluster cluster;
     private final Procedure procedure;
     private final Operations operations;

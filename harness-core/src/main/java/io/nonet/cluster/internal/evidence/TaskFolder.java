@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * The files of a run's folder {@code tasks}: an overview, failed placements, failing checks, and a folder for each allocation with its
  * events and the output of its tasks. The folders are numbered, the worst allocation first.
  */
-public final class TaskFolder {
+final class TaskFolder {
     public static final int MOST_ALLOCATIONS = 50;
     /** The size limit of the files of all allocations. */
     static final int MOST_BYTES = 4 << 20;

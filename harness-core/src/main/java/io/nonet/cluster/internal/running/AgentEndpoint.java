@@ -23,7 +23,7 @@ import javax.net.ssl.X509KeyManager;
 import javax.net.ssl.X509TrustManager;
 
 /** Gives a user's own client the address and the credentials of one agent. */
-public final class AgentEndpoint implements Endpoint {
+final class AgentEndpoint implements Endpoint {
     /** Java's usual one. It is no secret: the key is beside the stores, without a password. */
     private static final String STORE_PASSWORD = "changeit";
 

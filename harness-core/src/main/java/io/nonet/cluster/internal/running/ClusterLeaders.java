@@ -18,7 +18,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** Asks the agents who leads. */
-public final class ClusterLeaders implements Leaders {
+final class ClusterLeaders implements Leaders {
     private static final Pattern LEADERSHIP =
             Pattern.compile("(\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z).*cluster leadership (acquired|lost)|==> Starting");
     private static final int LOG_LINES = 10_000;

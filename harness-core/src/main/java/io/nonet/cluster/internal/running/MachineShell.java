@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** Runs commands on a node's machine, and records each as a step. */
-public final class MachineShell implements NodeShell {
+final class MachineShell implements NodeShell {
     private static final Duration LIMIT = Duration.ofMinutes(5);
 
     private final Machines machines;

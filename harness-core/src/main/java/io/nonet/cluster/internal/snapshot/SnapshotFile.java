@@ -2,8 +2,8 @@ package io.nonet.cluster.internal.snapshot;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.nonet.support.internal.Sha256;
 import io.nonet.support.internal.FileErrors;
+import io.nonet.support.internal.Sha256;
 import io.nonet.topology.Agent;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.names.internal.VersionNumber;

@@ -12,6 +12,7 @@ import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.JobNeeds;
 import io.nonet.scenarios.workload.MeshNeeds;
+import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.scenarios.workload.VaultNeeds;
 import java.util.List;
 import java.util.stream.Stream;

@@ -31,7 +31,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /** Gives the Nomad clients and their Docker engines new settings, restarts them, and waits until they are ready. */
-public final class ClientRestart {
+final class ClientRestart {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private static final String LOGIN = "/root/.docker/config.json";

@@ -9,6 +9,7 @@ import io.nonet.jobs.internal.model.JobEditor;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.scenarios.workload.JobNeeds;
+import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.support.internal.VisibleText;
 import io.nonet.topology.Topology;
 import io.nonet.topology.internal.Egress;
@@ -55,7 +56,8 @@ final class EngineSubstitutes {
             JsonNode sidecar = found.editor.at(service.origin()).at("/Connect/SidecarTask");
             service.proxy().ifPresent(proxy -> found.change(proxy.taskName(), sidecar));
         }
-        Substitutes substitutes = new Substitutes(false, found.madeUp, found.notChecked).changing(VisibleText::of);
+        Substitutes substitutes =
+                SubstituteNotes.changing(new Substitutes(false, found.madeUp, found.notChecked), VisibleText::of);
         return found.madeUp.isEmpty() ? job : job.with(found.needs, found.editor.spec(), substitutes);
     }
 

@@ -30,6 +30,7 @@ import io.nonet.observe.internal.NoteType;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.JobNeeds;
+import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;
@@ -63,7 +64,7 @@ public final class JobAdapter {
         AdaptedJob job = parse(file, parser, isDefault ? Rewrite.ALWAYS : Rewrite.NEVER);
         LaterChanges later = new LaterChanges(job.spec(), job.model()).withSettingsOf(isDefault ? file.hcl() : "");
         Substitutes ofVersion = new Substitutes(false, List.of(), later.caveatsOn(topology), later.gapsOn(topology));
-        Substitutes ofAccess = Substitutes.ofGaps(NoteType.ACCESS_ADDED, new AddedAccess(job, topology).gaps());
+        Substitutes ofAccess = SubstituteNotes.ofGaps(NoteType.ACCESS_ADDED, new AddedAccess(job, topology).gaps());
         job = job.with(file.needs(), job.spec(), ofVersion.and(ofAccess));
         UnaryOperator<AdaptedJob> keptInside = own -> EngineSubstitutes.of(own, topology);
         return topology.like().isEmpty()
@@ -88,7 +89,7 @@ public final class JobAdapter {
         return new AdaptedJob(
                 job.file(),
                 job.spec(),
-                job.substitutes().changing(text -> GivenValues.hide(adapted.file(), text)),
+                SubstituteNotes.changing(job.substitutes(), text -> GivenValues.hide(adapted.file(), text)),
                 job.unset(),
                 job.model(),
                 adapted.spec(),
@@ -179,7 +180,7 @@ public final class JobAdapter {
                         fitted,
                         new Substitutes(false, madeUp, notChecked)
                                 .and(NewerJob.substitutes(newer, needs))
-                                .and(Substitutes.ofGaps(NoteType.SETTING_LEFT_OUT, gaps)),
+                                .and(SubstituteNotes.ofGaps(NoteType.SETTING_LEFT_OUT, gaps)),
                         unset,
                         JobReader.read(fitted, file.name(), file.hcl()),
                         fitted,
@@ -247,8 +248,8 @@ public final class JobAdapter {
         return adapted.with(
                 adapted.file().needs(),
                 editor.spec(),
-                Substitutes.of(madeUp)
-                        .and(Substitutes.ofGaps(
+                SubstituteNotes.of(madeUp)
+                        .and(SubstituteNotes.ofGaps(
                                 NoteType.NOT_RENDERED,
                                 TemplateSigns.doubt(adapted.model()).stream().toList())));
     }
@@ -284,7 +285,7 @@ public final class JobAdapter {
         }
         Replacements replacements = new Replacements(adapted.file(), adapted.spec());
         JobSpec changed = replacements.apply();
-        return adapted.with(adapted.file().needs(), changed, Substitutes.of(replacements.changes));
+        return adapted.with(adapted.file().needs(), changed, SubstituteNotes.of(replacements.changes));
     }
 
     private static AdaptedJob withStandIns(AdaptedJob adapted) {

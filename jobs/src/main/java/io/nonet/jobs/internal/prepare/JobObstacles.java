@@ -10,6 +10,7 @@ import io.nonet.jobs.internal.parse.JobRefusal;
 import io.nonet.jobs.internal.parse.NeededVersion;
 import io.nonet.jobs.internal.refusals.Refusals;
 import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
 import java.util.ArrayList;
@@ -39,7 +40,8 @@ public final class JobObstacles {
     /** Returns its substitutes, and the host volumes that one client of this topology would have for it. */
     public static Substitutes substitutesOn(AdaptedJob job, Topology topology) {
         return job.substitutes()
-                .and(VolumeLayout.expected(topology, job).changing(text -> GivenValues.hide(job.file(), text)));
+                .and(SubstituteNotes.changing(
+                        VolumeLayout.expected(topology, job), text -> GivenValues.hide(job.file(), text)));
     }
 
     /**

@@ -15,6 +15,7 @@ import io.nonet.observe.internal.NoteType;
 import io.nonet.observe.internal.Notes;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.topology.Topology;
 import java.util.List;
 import java.util.Map;
@@ -76,14 +77,15 @@ public record JobPreparation(RunningCluster cluster) {
         JobSpec spec = fitToCluster(job);
 
         // What the job reads: secrets, volumes, keys and variables.
-        Substitutes ofVault = Substitutes.of(
+        Substitutes ofVault = SubstituteNotes.of(
                 VaultSetUp.provide(cluster, cluster.machines(), cluster.clusterVault(), job, spec, data));
         JobVolumes volumes = JobVolumes.provide(cluster, cluster.machines(), job, together, data);
         NeedsSetUp.setUp(file.needs(), cluster, cluster.machines(), spec.namespace(), data);
 
         Map<String, Integer> counts = JobPlanner.plan(cluster, cluster.machines(), job, spec, volumes);
-        Substitutes substitutes =
-                job.substitutes().and(ofVault).and(volumes.substitutes().changing(timeline.redaction()::apply));
+        Substitutes substitutes = job.substitutes()
+                .and(ofVault)
+                .and(SubstituteNotes.changing(volumes.substitutes(), timeline.redaction()::apply));
         if (!substitutes.madeUp().isEmpty()) {
             new Story(timeline).step("placeholders: " + String.join("; ", substitutes.madeUp()), () -> {});
         }

@@ -13,6 +13,7 @@ import io.nonet.jobs.internal.model.Mounts;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.JobNeeds;
 import io.nonet.scenarios.workload.JobNeeds.Sharing;
+import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.support.internal.FileErrors;
 import io.nonet.topology.HostVolume;
 import io.nonet.topology.NodeSpec;
@@ -102,7 +103,7 @@ final class JobVolumes {
 
     /** What is empty since nobody gave it, and what is on one client since nobody said where. */
     Substitutes substitutes() {
-        return layout.substitutes(names).and(Substitutes.of(madePaths));
+        return layout.substitutes(names).and(SubstituteNotes.of(madePaths));
     }
 
     /**

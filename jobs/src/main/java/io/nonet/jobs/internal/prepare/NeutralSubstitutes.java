@@ -72,7 +72,7 @@ final class NeutralSubstitutes {
                 : job.with(
                         needs,
                         editor.spec(),
-                        Substitutes.ofGaps(
+                        SubstituteNotes.ofGaps(
                                 NoteType.SETTING_LEFT_OUT,
                                 List.of(
                                         "Whether your clients suit the job depends on a variable without a value. Give it one with --var.")));
@@ -93,7 +93,7 @@ final class NeutralSubstitutes {
                 changes.add(GivenValues.hide(job.file(), "task " + task.name() + ": runs without its mounts"));
             }
         }
-        AdaptedJob changed = job.with(job.file().needs(), editor.spec(), Substitutes.of(changes));
+        AdaptedJob changed = job.with(job.file().needs(), editor.spec(), SubstituteNotes.of(changes));
         return new AdaptedJob(
                 job.file(),
                 changed.spec(),

@@ -24,6 +24,7 @@ import io.nonet.junit.internal.FailureWords;
 import io.nonet.observe.internal.NoteType;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.topology.Versions;
 import io.nonet.topology.versions.internal.VersionFacts;
 import io.nonet.topology.versions.internal.VersionRange;
@@ -166,7 +167,7 @@ final class NewerJob {
                 .ifPresent(version -> words(uses, use -> use.treatment() == Treatment.CAVEAT)
                         .forEach(setting -> gaps.add("Nonet leaves out " + setting + ", which needs a newer Nomad. "
                                 + PlaceholderTexts.versionChoice(version) + ".")));
-        return Substitutes.of(madeUp).and(Substitutes.ofGaps(NoteType.SETTING_LEFT_OUT, gaps));
+        return SubstituteNotes.of(madeUp).and(SubstituteNotes.ofGaps(NoteType.SETTING_LEFT_OUT, gaps));
     }
 
     /** Each setting once, with its lines. */

@@ -7,6 +7,7 @@ import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.scenarios.workload.Substitutes;
 import java.util.Map;
 
 /**

@@ -7,6 +7,7 @@ import io.nonet.jobs.internal.placement.ClientProperties;
 import io.nonet.jobs.internal.placement.VolumePlacement;
 import io.nonet.scenarios.workload.JobNeeds;
 import io.nonet.scenarios.workload.JobNeeds.Sharing;
+import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.topology.HostVolume;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;

@@ -10,6 +10,7 @@ import io.nonet.jobs.internal.parse.NeededVersion;
 import io.nonet.jobs.testing.TestingJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
 import java.io.IOException;

@@ -7,6 +7,7 @@ import io.nonet.jobs.testing.TestingJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobNeeds;
 import io.nonet.scenarios.workload.JobNeeds.Sharing;
+import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.topology.NodeGroup;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;

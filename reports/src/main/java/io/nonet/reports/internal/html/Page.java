@@ -1,6 +1,5 @@
 package io.nonet.reports.internal.html;
 
-import io.nonet.support.internal.Sha256;
 import gg.jte.ContentType;
 import gg.jte.TemplateEngine;
 import gg.jte.TemplateOutput;
@@ -8,6 +7,7 @@ import gg.jte.html.OwaspHtmlTemplateOutput;
 import gg.jte.output.StringOutput;
 import io.nonet.reports.model.RunReport;
 import io.nonet.reports.model.internal.Words;
+import io.nonet.support.internal.Sha256;
 import io.nonet.support.internal.VisibleText;
 import java.io.IOException;
 import java.io.InputStream;
@@ -145,7 +145,7 @@ public final class Page {
 
         private static String hash(String text) {
             byte[] digest = Sha256.digest().digest(text.getBytes(StandardCharsets.UTF_8));
-                return "'sha256-" + Base64.getEncoder().encodeToString(digest) + "'";
+            return "'sha256-" + Base64.getEncoder().encodeToString(digest) + "'";
         }
 
         private static String resource(String name) {

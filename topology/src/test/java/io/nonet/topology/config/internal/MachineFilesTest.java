@@ -3,7 +3,6 @@ package io.nonet.topology.config.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.nonet.topology.settings.internal.ConfigurationFiles;
 import io.nonet.topology.Agent;
 import io.nonet.topology.ConfigurationFile;
 import io.nonet.topology.Driver;
@@ -17,6 +16,7 @@ import io.nonet.topology.Versions;
 import io.nonet.topology.internal.Addresses;
 import io.nonet.topology.pki.internal.ClusterSecrets;
 import io.nonet.topology.pki.internal.SecretsIssuer;
+import io.nonet.topology.settings.internal.ConfigurationFiles;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -186,7 +186,8 @@ class MachineFilesTest {
                     .fieldNames()
                     .forEachRemaining(key -> {
                         if (!free.contains(key)) {
-                            assertThatThrownBy(() -> ConfigurationFiles.requireUsable(ConfigurationFile.of(agent, "x.hcl", key + " = 1")))
+                            assertThatThrownBy(() -> ConfigurationFiles.requireUsable(
+                                            ConfigurationFile.of(agent, "x.hcl", key + " = 1")))
                                     .as(key)
                                     .isInstanceOf(TopologyException.class);
                         }

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** Launches a cluster, and tries on it all that Nonet relies on. */
-public final class Selftest {
+final class Selftest {
     private Selftest() {}
 
     /** Runs all checks, and finishes the run. Only an interrupt ends it early. */

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The results of a selftest, as text and as JSON. */
-public final class SelftestReport {
+final class SelftestReport {
     private final CliContext context;
     private final Topology topology;
     private final List<Result> results;

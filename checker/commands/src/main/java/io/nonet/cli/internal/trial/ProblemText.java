@@ -15,7 +15,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Writes for each problem that {@code nonet try} has found what happened, why, and what to change. No change is told twice. For one use. */
-public final class ProblemText {
+final class ProblemText {
     /** Beyond these a problem gets only its title, unless the result is verbose. */
     private static final int MOST_LINES = 26;
 

@@ -33,7 +33,7 @@ import java.util.TreeMap;
  * The jobs of {@code nonet up} as a command that starts them again without the user's repository. It has each job as Nomad has parsed it,
  * and each thing that they need as an option. Values that may be secret are masked.
  */
-public final class RecordedJobs implements JobsRecord {
+final class RecordedJobs implements JobsRecord {
     private static final String NEEDS = "recorded needs";
 
     /** The files that the command reads, by their names. */

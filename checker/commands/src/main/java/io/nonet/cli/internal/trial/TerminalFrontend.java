@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Shows the trials of {@code nonet try} on the terminal. */
-public record TerminalFrontend(CliContext context, TrialProgress.Detail detail, String name) implements Frontend {
+record TerminalFrontend(CliContext context, TrialProgress.Detail detail, String name) implements Frontend {
     public TerminalFrontend(CliContext context, boolean isVerbose) {
         this(context, isVerbose ? TrialProgress.Detail.STEPS : TrialProgress.Detail.ROUNDS, "try");
     }

@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** The shell command of the option {@code --check}. It is connected to a cluster as by {@code nonet env}, and has no input. */
-public final class UserCheck implements JobCheck {
+final class UserCheck implements JobCheck {
     private final CheckShell check;
 
     private static final int LONGEST_OUTPUT = 300;

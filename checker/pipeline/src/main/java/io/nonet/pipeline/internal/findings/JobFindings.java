@@ -1,7 +1,6 @@
 package io.nonet.pipeline.internal.findings;
 
 import io.nonet.jobs.internal.model.Obstacle;
-import io.nonet.jobs.internal.prepare.Substitutes;
 import io.nonet.jobs.internal.standin.PlaceholderTexts;
 import io.nonet.junit.internal.FailureWords;
 import io.nonet.observe.Diagnosis;
@@ -14,6 +13,7 @@ import io.nonet.pipeline.internal.repository.Accepted;
 import io.nonet.pipeline.internal.repository.Reasons;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.scenarios.trial.internal.DryRun;
+import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.fit.FittedCluster;
 import io.nonet.trial.internal.run.TrialOutcome;

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  * Guesses which lines of a job file a message is about. Nomad's validation and the events of tasks name settings and values, but no lines.
  * It goes line by line, so it also reads JSON, templates, and files with wrong syntax.
  */
-public final class NamedLines {
+final class NamedLines {
     /** An attribute in HCL or JSON, or a block with a label. */
     private static final Pattern SETTING =
             Pattern.compile("\\s*+\"?([\\w.-]++)\"?\\s*+(?:[=:]\\s*+(.*)|\"([^\"]*+)\"\\s*+\\{.*)");

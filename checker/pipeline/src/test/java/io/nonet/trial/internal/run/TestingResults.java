@@ -1,9 +1,9 @@
 package io.nonet.trial.internal.run;
 
-import io.nonet.jobs.internal.prepare.Substitutes;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.TrialResult;
+import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.trial.internal.run.TrialOutcome.End;
 import java.nio.file.Path;
 import java.util.List;

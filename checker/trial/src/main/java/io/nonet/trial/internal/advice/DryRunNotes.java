@@ -4,7 +4,7 @@ import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.prepare.AdaptedJob;
-import io.nonet.jobs.internal.prepare.Substitutes;
+import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Phrases;
 import java.util.ArrayList;

@@ -13,7 +13,7 @@ import io.nonet.jobs.internal.standin.StandIns;
  * Makes versions of a job in which one task group is broken on purpose, to test how a bad deployment is handled. Each keeps all that
  * decides how Nomad rolls it out.
  */
-public final class BrokenVersions {
+final class BrokenVersions {
     private static final String MISSING_PROGRAM = "/nonet-broken-release";
 
     private BrokenVersions() {}

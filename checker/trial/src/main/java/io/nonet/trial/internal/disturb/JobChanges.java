@@ -13,7 +13,7 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /** Names what differs between two versions of a job, and never a value, which may be secret. Nomad's own diff leaves out volume mounts. */
-public final class JobChanges {
+final class JobChanges {
     /** The blocks whose settings are worth naming one by one. */
     private static final Set<String> OPENED = Set.of("Config", "Env", "Meta", "Resources", "Update");
 

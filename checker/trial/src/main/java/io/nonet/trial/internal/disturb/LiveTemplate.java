@@ -23,7 +23,7 @@ import java.util.Map;
  * @param task as it was before the disturbance
  * @param owner the task's block in the job
  */
-public record LiveTemplate(TrialJob job, Group group, Task task, TaskBlock owner, TemplateBlock block) {
+record LiveTemplate(TrialJob job, Group group, Task task, TaskBlock owner, TemplateBlock block) {
     /** Returns the templates of these groups that Nomad renders again. Each group counts as hit. */
     public static List<LiveTemplate> in(RoundContext context, List<Group> groups) {
         List<LiveTemplate> found = new ArrayList<>();

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /** Gives the clients of a {@code --like} cluster some of the values that were {@link WithheldSettings} from them, such as metadata that a job needs. */
-public final class RevealedValues {
+final class RevealedValues {
     private static final String META = "client.meta.";
 
     /** Decides which value a client gets after all. */

@@ -1,8 +1,8 @@
 package io.nonet.trial.internal.round;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.nonet.jobs.internal.prepare.Substitutes;
 import io.nonet.observe.Finding;
+import io.nonet.scenarios.workload.Substitutes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package io.nonet.trial.internal.run;
 
-import io.nonet.jobs.internal.prepare.Substitutes;
 import io.nonet.observe.Diagnosis.Problem;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
 import io.nonet.scenarios.trial.TrialResult;
+import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.trial.internal.diagnosis.Diagnoser;
 import io.nonet.trial.internal.finding.FindingType;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.nonet.trial.internal.run;
 
-import io.nonet.jobs.internal.prepare.Substitutes;
 import io.nonet.observe.Finding;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.TrialResult;
+import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.trial.internal.diagnosis.Diagnoser;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.finding.FindingType.Gravity;

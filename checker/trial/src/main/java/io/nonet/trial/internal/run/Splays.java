@@ -6,7 +6,7 @@ import io.nonet.jobs.internal.model.JobEditor;
 import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.jobs.internal.model.TemplateBlock;
 import io.nonet.jobs.internal.prepare.AdaptedJob;
-import io.nonet.jobs.internal.prepare.Substitutes;
+import io.nonet.scenarios.workload.Substitutes;
 import java.util.List;
 
 /**

@@ -2,11 +2,11 @@ package io.nonet.trial.internal.run;
 
 import io.nonet.jobs.internal.model.Obstacle;
 import io.nonet.jobs.internal.prepare.AdaptedJob;
-import io.nonet.jobs.internal.prepare.Substitutes;
 import io.nonet.observe.Diagnosis;
 import io.nonet.observe.Observation.StockDifference;
 import io.nonet.observe.Verdict;
 import io.nonet.scenarios.trial.TrialResult;
+import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.Findings;
 import java.nio.file.Path;

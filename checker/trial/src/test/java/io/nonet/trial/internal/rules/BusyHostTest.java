@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.nomad.TaskState;
 import io.nonet.client.nomad.TaskState.Event;
-import io.nonet.jobs.internal.prepare.Substitutes;
 import io.nonet.jobs.testing.TestingJob;
 import io.nonet.observe.Finding;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Redaction;
 import io.nonet.observe.Verdict;
 import io.nonet.scenarios.workload.Answered;
+import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.CheckRecord;
 import io.nonet.trial.internal.round.DiskRecord;

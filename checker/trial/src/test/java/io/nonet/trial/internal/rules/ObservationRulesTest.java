@@ -3,9 +3,9 @@ package io.nonet.trial.internal.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import io.nonet.jobs.internal.prepare.Substitutes;
 import io.nonet.observe.Redaction;
 import io.nonet.scenarios.trial.Balancer;
+import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.trial.internal.round.DiskRecord;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.GroupRecord;

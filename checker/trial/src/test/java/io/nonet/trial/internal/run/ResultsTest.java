@@ -3,13 +3,13 @@ package io.nonet.trial.internal.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.nonet.jobs.internal.prepare.Substitutes;
 import io.nonet.observe.Finding;
 import io.nonet.observe.Judged;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Details;
 import io.nonet.observe.Verdict;
 import io.nonet.scenarios.trial.TrialResult;
+import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.finding.FindingType.Gravity;
 import io.nonet.trial.internal.round.Findings;

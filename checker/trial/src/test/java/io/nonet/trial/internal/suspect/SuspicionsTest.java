@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.docker.internal.ImageConfig;
 import io.nonet.jobs.internal.prepare.AdaptedJob;
-import io.nonet.jobs.internal.prepare.Substitutes;
 import io.nonet.jobs.testing.TestingJob;
 import io.nonet.observe.Finding;
 import io.nonet.scenarios.workload.JobFile;
+import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.round.Limits;
 import java.time.Duration;

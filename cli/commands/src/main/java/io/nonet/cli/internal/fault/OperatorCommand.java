@@ -1,6 +1,5 @@
 package io.nonet.cli.internal.fault;
 
-import io.nonet.image.internal.Scripts;
 import io.nonet.chaos.Injections;
 import io.nonet.cli.internal.command.CliCommand.ClusterCommand;
 import io.nonet.cli.internal.command.ExitCode;
@@ -11,6 +10,7 @@ import io.nonet.cli.internal.host.StepPrinter;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.image.internal.Scripts;
 import io.nonet.operator.Operator;
 import io.nonet.operator.internal.Caller;
 import java.net.URI;

@@ -7,7 +7,7 @@ import picocli.CommandLine.Command;
 
 /** What {@code nonet up} is given in a build without the checker. */
 @Command
-public final class NoJobs implements UpJobs {
+final class NoJobs implements UpJobs {
     @Override
     public boolean areGiven() {
         return false;

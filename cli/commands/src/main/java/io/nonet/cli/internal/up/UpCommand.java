@@ -41,6 +41,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -140,7 +141,9 @@ public final class UpCommand extends CliCommand {
     private final TopologyOptions options = TopologyOptions.withNoNomad();
 
     @Mixin
-    private final UpJobs jobOptions;
+    private final UpJobs jobOptions = ServiceLoader.load(UpJobs.class, UpJobs.class.getClassLoader())
+            .findFirst()
+            .orElseGet(NoJobs::new);
 
     @Mixin
     private final ProviderOption provider = new ProviderOption();
@@ -149,10 +152,6 @@ public final class UpCommand extends CliCommand {
     private final CloudLaunch cloud = new CloudLaunch();
 
     private @Nullable TopologyChoice choice;
-
-    public UpCommand(UpJobs jobOptions) {
-        this.jobOptions = jobOptions;
-    }
 
     @Override
     protected void arrangeHelp(CommandLine line) {

@@ -1,4 +1,4 @@
-package io.nonet.chaos.internal.fault;
+package io.nonet.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -9,18 +9,6 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
-import io.nonet.chaos.ClockFault;
-import io.nonet.chaos.CpuStarvationFault;
-import io.nonet.chaos.DiskFault;
-import io.nonet.chaos.Fault;
-import io.nonet.chaos.FullClientDisk;
-import io.nonet.chaos.MachineFault;
-import io.nonet.chaos.NetworkFault;
-import io.nonet.chaos.OpenFilesFault;
-import io.nonet.chaos.ProcessFault;
-import io.nonet.chaos.SealFault;
-import io.nonet.chaos.ServiceFault;
-import io.nonet.chaos.TaskPartition;
 import io.nonet.chaos.link.Effect;
 import io.nonet.chaos.link.Partition;
 import io.nonet.chaos.link.Scope;
@@ -71,7 +59,7 @@ class FaultTest {
     @Test
     void everyTypeHasAnExample() {
         assertThat(deeds().<Class<?>>map(example -> example.get()[0].getClass()))
-                .containsAll(FaultJson.types().toList());
+                .containsAll(TypeNames.recordsBelow(Fault.class).toList());
     }
 
     /** Other programs may save faults in their own files. */

@@ -1,9 +1,7 @@
-package io.nonet.jobs.internal.prepare;
+package io.nonet.scenarios.workload;
 
 import io.nonet.observe.Finding;
-import io.nonet.observe.internal.NoteType;
 import java.util.List;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -34,25 +32,5 @@ public record Substitutes(boolean standIns, List<String> madeUp, List<String> no
                 Stream.concat(madeUp.stream(), more.madeUp.stream()).toList(),
                 Stream.concat(notChecked.stream(), more.notChecked.stream()).toList(),
                 Stream.concat(gaps.stream(), more.gaps.stream()).toList());
-    }
-
-    /** Returns a copy with each text changed, such as to hide secrets. */
-    Substitutes changing(UnaryOperator<String> change) {
-        return new Substitutes(
-                standIns,
-                madeUp.stream().map(change).toList(),
-                notChecked.stream().map(change).toList(),
-                gaps.stream()
-                        .map(gap -> new Finding(gap.id(), gap.kind(), change.apply(gap.text()), gap.duration()))
-                        .toList());
-    }
-
-    static Substitutes ofGaps(NoteType type, List<String> texts) {
-        return new Substitutes(
-                false, List.of(), List.of(), texts.stream().map(type::note).toList());
-    }
-
-    static Substitutes of(List<String> madeUp) {
-        return new Substitutes(false, madeUp, List.of());
     }
 }
