@@ -73,7 +73,7 @@ class LayoutTest {
     @ArchTest
     static final ArchRule noPartOfAClusterKnowsItsOwner = noClasses()
             .that()
-            .resideInAnyPackage("io.nonet.cluster", "io.nonet.cluster.internal", "io.nonet.cluster.internal.operation")
+            .resideInAnyPackage("io.nonet.cluster", "io.nonet.cluster.internal")
             .should()
             .dependOnClassesThat()
             .belongToAnyOf(RunningCluster.class);

@@ -7,6 +7,7 @@ import io.nonet.observe.Timeline;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
@@ -118,7 +119,7 @@ public interface Cluster extends AutoCloseable {
      *
      * @throws io.nonet.topology.TopologyException if it is not a version, or the node does not run the agent
      * @throws EnvironmentUnusableException if the version is refused, is not compatible with the others or not available here, or the
-     *     provider does not support upgrades, or {@link Operations} refuses it
+     *     provider does not support upgrades, or {@code Operations} refuses it
      * @throws NotReadyException if the agent does not start with that version, in which case the message has its log, or if checks do not
      *     pass again
      */

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The leaders of Consul and Nomad; {@link AgentSystem} finds them.
+ * The leaders of Consul and Nomad; {@code AgentSystem} finds them.
  *
  * <p>{@code consul} and {@code nomad} return whom all servers name, or all of the given ones; the methods that end in {@code OfMost} whom
  * a majority names, while the others may be down or cut off. All throw {@link NoAgreedLeaderException} if there is no such leader.

@@ -3,6 +3,7 @@ package io.nonet.cluster;
 import io.nonet.support.internal.Implementations;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
+import io.nonet.topology.TopologyException;
 import java.util.List;
 
 /**
@@ -10,7 +11,7 @@ import java.util.List;
  * method returns once the node's agents answer; call {@code Operator.awaitReady} before the next change, since a new server has no vote
  * at first. While faults are active, use the methods of {@code Operator}, which let the faults follow. A change that would cost a quorum is refused.
  *
- * <p>A {@link TopologyException} or an {@link EnvironmentUnusableException} that refuses a change comes before anything was changed.
+ * <p>A {@code TopologyException} or an {@link EnvironmentUnusableException} that refuses a change comes before anything was changed.
  */
 public interface NodeChanges {
     static NodeChanges on(Cluster cluster) {

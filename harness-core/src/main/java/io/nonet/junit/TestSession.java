@@ -39,7 +39,7 @@ final class TestSession implements AutoCloseable {
     /** Null until the first test of the class begins. */
     private @Nullable SetUpState setUp;
 
-    /** @param isObserved whether a {@link RunObserver} shows the progress and makes the reports */
+    /** @param isObserved whether a {@code RunObserver} shows the progress and makes the reports */
     TestSession(ExtensionContext context, TestRun run, long seed, boolean isObserved) {
         this.context = context;
         this.run = run;

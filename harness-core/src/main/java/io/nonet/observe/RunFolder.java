@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The folder of one run. It contains the run file {@code run.json}, which {@link RunFile} writes, and attachments that explain a failure.
+ * The folder of one run. It contains the run file {@code run.json}, which {@code RunFile} writes, and attachments that explain a failure.
  * Thread-safe.
  *
  * <p>Only its owner can read the folder and its files.
@@ -186,7 +186,7 @@ public final class RunFolder {
         return path;
     }
 
-    /** The path of the run file, for {@link RunFile#create}. */
+    /** The path of the run file, for {@code RunFile.create}. */
     public Path runFile() {
         return path.resolve(RUN_FILE);
     }

@@ -11,7 +11,7 @@ import io.nonet.topology.TopologyException;
 import java.util.List;
 import java.util.function.BiConsumer;
 
-/** Drains Nomad clients for the {@link Operator}, and makes them eligible again. */
+/** Drains Nomad clients for the {@code Operator}, and makes them eligible again. */
 record Drains(Session session) {
     void drain(DrainSpec how, List<String> words) {
         RunningCluster cluster = session.cluster();

@@ -28,7 +28,7 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import org.awaitility.core.TerminalFailureException;
 
-/** Injects faults for the {@link Operator}, verifies their effect, and keeps them in place for the requested time. */
+/** Injects faults for the {@code Operator}, verifies their effect, and keeps them in place for the requested time. */
 record Faults(Session session) {
     private static final Duration POLL = Duration.ofMillis(500);
 

@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Heals faults for the {@link Operator}: either the given ones, or everything that is wrong with a cluster. */
+/** Heals faults for the {@code Operator}: either the given ones, or everything that is wrong with a cluster. */
 record Healing(Session session) {
     /** Enough for a server that was away to get its vote. A cluster with an unfinished operation may never become ready. */
     private static final Duration BEFORE_FINISHING = Duration.ofSeconds(45);

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes JSON as Consul and Nomad do: names in UpperCamelCase, times and durations in Go's formats. Missing and null
- * strings and collections become empty ones, and null elements are left out. Only {@link ApiAnswer} and {@link LineStream} check that
+ * strings and collections become empty ones, and null elements are left out. Only {@code ApiAnswer} and {@code LineStream} check that
  * required fields are there.
  */
 public final class Json {

@@ -384,7 +384,7 @@ public record ClusterDirectory(Path path) {
         return path.resolve("operator.p12");
     }
 
-    /** Exists once an {@link Endpoint} was asked for it, like the trust store. */
+    /** Exists once an {@code Endpoint} was asked for it, like the trust store. */
     public Path keyStore() {
         return path.resolve("keystore.p12");
     }

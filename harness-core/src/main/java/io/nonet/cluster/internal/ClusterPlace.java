@@ -1,5 +1,6 @@
 package io.nonet.cluster.internal;
 
+import io.nonet.cluster.EnvironmentUnusableException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Map;

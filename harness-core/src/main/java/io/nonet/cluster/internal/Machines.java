@@ -64,7 +64,7 @@ public final class Machines {
                 .toList();
     }
 
-    /** The longest {@linkplain #roundTrip round trip} to a machine. */
+    /** The longest {@linkplain Machine#roundTrip round trip} to a machine. */
     public Duration longestRoundTrip() {
         return all().stream()
                 .map(Machine::roundTrip)
@@ -72,7 +72,7 @@ public final class Machines {
                 .orElse(Duration.ZERO);
     }
 
-    /** The sum of all machines' {@linkplain #timeStalled stalls}. While it grows, a late answer says nothing about the cluster. */
+    /** The sum of all machines' {@linkplain Machine#timeStalled stalls}. While it grows, a late answer says nothing about the cluster. */
     public Duration totalTimeStalled() {
         return all().stream().map(Machine::timeStalled).reduce(Duration.ZERO, Duration::plus);
     }

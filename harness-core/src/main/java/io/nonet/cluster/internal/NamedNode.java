@@ -6,7 +6,7 @@ import io.nonet.topology.Role;
 import java.util.Optional;
 
 /**
- * A node that was selected by one of the {@linkplain Cluster#nodes node selectors}, such as {@code consul-0} or {@code leader:consul}.
+ * A node that was selected by one of the node selectors, such as {@code consul-0} or {@code leader:consul}.
  *
  * @param role that by which it was chosen, such as Consul server for {@code leader:consul}; empty if the word has none
  */

@@ -34,7 +34,7 @@ import org.apache.tools.tar.TarOutputStream;
 
 /**
  * Copies files and folders to and from a node that is up, as {@code cp -r} does: into the target if that is a folder, else under the
- * target's name. All methods throw a {@link MachineException} if the node fails.
+ * target's name. All methods throw a {@code MachineException} if the node fails.
  */
 public final class NodeCopy {
     private static final long MOST_BYTES = 2L << 30;

@@ -7,8 +7,8 @@ import io.nonet.topology.internal.Addresses;
 import java.util.List;
 
 /**
- * The operations that a {@link Provisioner} offers for adding, removing and moving the nodes of a running cluster ({@link NodeChanges}).
- * All methods throw {@link EnvironmentUnusableException} if the provider refuses.
+ * The operations that a {@link Provisioner} offers for adding, removing and moving the nodes of a running cluster ({@code NodeChanges}).
+ * All methods throw {@code EnvironmentUnusableException} if the provider refuses.
  */
 public interface NodeProvisioner {
     /** The addresses that were last recorded, also of nodes without a machine. */

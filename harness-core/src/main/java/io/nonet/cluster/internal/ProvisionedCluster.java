@@ -2,6 +2,7 @@ package io.nonet.cluster.internal;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.topology.Topology;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,6 @@
 package io.nonet.cluster.internal;
 
+import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import io.nonet.topology.config.internal.MachineFile;
@@ -71,7 +72,7 @@ public interface Provisioner {
      * Something that a killed process has left.
      *
      * @param what such as {@code cluster nonet}
-     * @param removal throws an {@link EnvironmentUnusableException} if it fails
+     * @param removal throws an {@code EnvironmentUnusableException} if it fails
      */
     record Leftover(String what, Runnable removal) {}
 

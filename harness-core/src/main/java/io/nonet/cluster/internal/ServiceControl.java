@@ -4,7 +4,7 @@ import io.nonet.cluster.Service;
 import java.util.List;
 import java.util.Map;
 
-/** Starts, stops and signals the services of one machine. All methods throw {@link MachineException} if they fail. */
+/** Starts, stops and signals the services of one machine. All methods throw {@code MachineException} if they fail. */
 public interface ServiceControl {
     /** Starts the service, now and whenever the machine starts; does nothing if it runs. */
     void start(Service service);

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * An interrupted or running maintenance {@linkplain Operations operation}: what is left to do, and the command that finishes it.
+ * An interrupted or running maintenance operation: what is left to do, and the command that finishes it.
  *
  * @param arguments of the command {@code nonet}, without the cluster's name
  * @param subjects what it has yet to change, such as the names of nodes. One that is done is removed from the arguments, too

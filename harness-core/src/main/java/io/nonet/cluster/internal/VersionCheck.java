@@ -25,7 +25,7 @@ public final class VersionCheck {
     }
 
     /**
-     * Checks that {@link Cluster#upgrade} can upgrade a cluster from the versions of one topology to those of another.
+     * Checks that {@code Cluster.upgrade} can upgrade a cluster from the versions of one topology to those of another.
      *
      * @throws EnvironmentUnusableException if not; the message says why
      */

@@ -1,5 +1,6 @@
 package io.nonet.docker.internal;
 
+import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.internal.HostSpeed;

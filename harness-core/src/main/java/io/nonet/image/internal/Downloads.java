@@ -2,6 +2,7 @@ package io.nonet.image.internal;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.UnfinishedFile;
 import java.io.IOException;
 import java.io.InputStream;

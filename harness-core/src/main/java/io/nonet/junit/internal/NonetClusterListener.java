@@ -11,7 +11,7 @@ import org.junit.platform.launcher.TestPlan;
 import org.opentest4j.TestAbortedException;
 
 /**
- * Tells each {@link NonetCluster} how its tests end: Testcontainers does not, if a class's tests share the cluster. JUnit finds this
+ * Tells each {@code NonetCluster} how its tests end: Testcontainers does not, if a class's tests share the cluster. JUnit finds this
  * listener by itself.
  */
 public final class NonetClusterListener implements TestExecutionListener {

@@ -8,7 +8,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
-/** Describes a test class that is a scenario, for {@code nonet scenario list}. Used together with {@link NonetTest}. Its tests have the tag {@code scenario}. */
+/** Describes a test class that is a scenario, for {@code nonet scenario list}. Used together with {@code NonetTest}. Its tests have the tag {@code scenario}. */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @Documented

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Collects the results of the JUnit tests that run while a {@link NonetCluster} is started. It gets none if JUnit's listeners are off, or
+ * Collects the results of the JUnit tests that run while a {@code NonetCluster} is started. It gets none if JUnit's listeners are off, or
  * have another class loader, as with Quarkus. Thread-safe.
  */
 public final class SeenTests implements AutoCloseable {
@@ -41,7 +41,11 @@ public final class SeenTests implements AutoCloseable {
     /** @param failure empty if it has passed */
     private record Ended(String id, Optional<TestFailure> failure) {}
 
-    /** @param onFailure is called as soon as one of its tests has ended with an exception, perhaps twice */
+    /**
+     * Follows the tests of a class.
+     *
+     * @param onFailure is called as soon as one of its tests has ended with an exception, perhaps twice
+     */
     public static SeenTests open(Consumer<Throwable> onFailure) {
         SeenTests tests = new SeenTests(onFailure);
         OPEN.add(tests);

@@ -125,7 +125,7 @@ public final class RunFileReader {
 
     /**
      * Refuses a line that is valid JSON but impossible in a run: a clock that goes back, a time before the start of the run, a second
-     * start, a line after the end. {@link Timeline} and {@link RunFile} never write such a line.
+     * start, a line after the end. {@code Timeline} and {@link RunFile} never write such a line.
      */
     private void requirePossible(TimedObservation<?> seen) {
         Observation observation = seen.observation();

@@ -1,5 +1,6 @@
 package io.nonet.scenarios.workload;
 
+import io.nonet.client.ApiException;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.Deployment;
 import io.nonet.client.nomad.JobSpec;

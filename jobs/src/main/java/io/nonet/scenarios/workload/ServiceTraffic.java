@@ -3,6 +3,7 @@ package io.nonet.scenarios.workload;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.awaitility.core.ConditionTimeoutException;
 
 /**
  * Several clients that send requests to a service, one after the other, until they are stopped. Each request is recorded.

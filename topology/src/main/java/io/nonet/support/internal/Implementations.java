@@ -10,6 +10,8 @@ public final class Implementations {
     private Implementations() {}
 
     /**
+     * Finds the implementation of an interface on the class path.
+     *
      * @param artifact the one that has the implementation
      * @throws IllegalStateException if it is not on the class path
      */

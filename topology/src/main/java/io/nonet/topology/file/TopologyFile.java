@@ -113,7 +113,7 @@ public final class TopologyFile {
                 .keys();
     }
 
-    /** The entries of a file's {@code like-vars}, for {@link Topology.Builder#like(String, Map, List)}. Parameters and errors are those of {@link #keys}. */
+    /** The entries of a file's {@code like-vars}. Parameters and errors are those of {@link #keys}. */
     public static List<String> likeVars(String fileName, String yaml, UnaryOperator<String> files) {
         return List.copyOf(new TopologyFile(fileName, yaml, Topology.builder()).read(files).likeVars);
     }

@@ -16,7 +16,7 @@ public interface Component {
     /** Returns its name in a group's {@code runs}, such as {@code nomad-client}. */
     String name();
 
-    /** Whether a node runs it. A component that is not among the {@link ComponentNames} overrides this with a rule of its own. */
+    /** Whether a node runs it. A component that is not among the {@code ComponentNames} overrides this with a rule of its own. */
     default boolean runsOn(Topology topology, NodeSpec node) {
         return node.runs().contains(name());
     }

@@ -158,7 +158,7 @@ public final class FaultInjection implements Injection {
         }
     }
 
-    /** Whether this run has healed it in another way, such as {@link Chaos#healAll}. */
+    /** Whether this run has healed it in another way, such as {@code Chaos.healAll}. */
     private boolean isRecordedAsHealed() {
         return cluster.timeline().snapshot().fault(FaultRecords.label(active)).stream()
                 .anyMatch(seen -> seen.observation().stage() == FaultStage.HEALED);

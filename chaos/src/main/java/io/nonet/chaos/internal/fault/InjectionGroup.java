@@ -94,7 +94,11 @@ public record InjectionGroup(List<FaultInjection> all) implements Injections {
         return List.copyOf(all);
     }
 
-    /** @param injections into one cluster */
+    /**
+     * Treats several injections as one.
+     *
+     * @param injections into one cluster
+     */
     public static Injections of(List<Injection> injections) {
         return new InjectionGroup(
                 injections.stream().map(FaultInjection.class::cast).toList());

@@ -1,12 +1,13 @@
 package io.nonet.chaos.internal.fault;
 
+import io.nonet.chaos.UnsupportedFaultException;
 import java.util.Optional;
 
 /**
- * Injects one fault into a cluster, verifies ("proves") its effect, and heals it. {@link Injection} calls the methods in this order. Each
+ * Injects one fault into a cluster, verifies ("proves") its effect, and heals it. {@code Injection} calls the methods in this order. Each
  * injection has its own object, which may remember what it measured before the fault.
  *
- * <p>A check that fails, or a wait that exceeds its time limit, throws a {@link FaultException}. Exceptions of machines and links are
+ * <p>A check that fails, or a wait that exceeds its time limit, throws a {@code FaultException}. Exceptions of machines and links are
  * passed on.
  */
 abstract class Mechanism {

@@ -11,7 +11,7 @@ import java.util.Optional;
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 record Toxic(String name, String type, String stream, Map<String, Long> attributes) {
-    /** The toxic of a fault, as {@link Effect#toxic} returns it: never empty. */
+    /** The toxic of a fault, as {@code Effect.toxic} returns it: never empty. */
     static Optional<Toxic> of(String fault, String type, String stream, Map<String, Long> attributes) {
         return Optional.of(new Toxic(fault + "-" + type + "-" + stream, type, stream, attributes));
     }

@@ -2,6 +2,7 @@ package io.nonet.scenarios.trial;
 
 import io.nonet.cluster.Cluster;
 import io.nonet.scenarios.workload.JobFile;
+import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.support.internal.Implementations;
 import java.time.Duration;
 import java.util.Collection;

@@ -2,6 +2,7 @@ package io.nonet.procedures.internal;
 
 import io.nonet.client.GossipKeyring;
 import io.nonet.client.Member;
+import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.NodeNames;
 import io.nonet.cluster.internal.Parallel;

@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The {@link Operator}'s procedures for a whole cluster: snapshots, the rotation of keys and certificates, and power. */
+/** The {@code Operator}'s procedures for a whole cluster: snapshots, the rotation of keys and certificates, and power. */
 record Maintenance(OperationCall call) {
     /** The shortest lifetime in which the agents can load a certificate. */
     private static final Duration SHORTEST_LIFETIME = Duration.ofSeconds(10);

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Adds, removes, replaces and wipes nodes for the {@link Operator}. An interrupt waits until the current machine is done, and active faults
+ * Adds, removes, replaces and wipes nodes for the {@code Operator}. An interrupt waits until the current machine is done, and active faults
  * are adapted after each change.
  */
 record NodeOperations(OperationCall call) {

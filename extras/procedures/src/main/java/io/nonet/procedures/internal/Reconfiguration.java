@@ -68,7 +68,6 @@ public final class Reconfiguration {
     /** Why the agent's own check refuses the file on a node; empty if it does not. Changes nothing that the agent reads. */
     public Optional<String> refusal(NodeSpec node) {
         cluster.machines().of(node).write(List.of(new MachineFile(ARRIVING, NodeFiles.textOf(file), NodeFiles.SECRET)));
-        NodeShell shell = cluster.shell(node);
         cluster.machines()
                 .of(node)
                 .sh("rm -rf %1$s && cp -a %2$s %1$s && cd %1$s && rm -f %3$s && mv %4$s %5$s"

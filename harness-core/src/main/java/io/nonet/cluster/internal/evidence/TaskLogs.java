@@ -63,6 +63,8 @@ public record TaskLogs(List<Log> all, List<String> gaps) {
     private static final Pattern COLOUR = Pattern.compile("\\e\\[[\\d;]*m");
 
     /**
+     * Reads one of a task's logs.
+     *
      * @param stream {@code stdout} or {@code stderr}
      * @param text safe to print; begins with {@link #CUT} if there was more
      */

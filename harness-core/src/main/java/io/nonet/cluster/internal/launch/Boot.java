@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
 
 /**
- * Waits until a new cluster is ready: until all its agents answer, see each other, and pass the checks of {@link Readiness}. The machines
+ * Waits until a new cluster is ready: until all its agents answer, see each other, and pass the checks of {@code Readiness}. The machines
  * start the agents themselves, a Nomad client as soon as its servers listen.
  *
  * <p>With ACLs, all secrets are already in the configurations. This creates their tokens once there is a leader.

@@ -39,7 +39,7 @@ import java.util.function.Function;
 
 /** Launches clusters, for commands, tests and trials alike. {@link #launch} has the whole course. Thread-safe. */
 public final class ClusterLauncher {
-    /** Twenty times what a launch takes on two cores, because the host may be busy. A slow host gets longer; see {@link HostSpeed}. */
+    /** Twenty times what a launch takes on two cores, because the host may be busy. A slow host gets longer; see {@code HostSpeed}. */
     public static final Duration DEFAULT_LIMIT = Duration.ofMinutes(2);
 
     private final ExistingClusters clusters;

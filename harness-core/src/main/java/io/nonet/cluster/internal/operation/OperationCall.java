@@ -53,7 +53,11 @@ public interface OperationCall {
     /** Waits until the cluster is ready, or as close to that as its faults and its machines that are off allow. */
     void awaitAsReadyAsPossible();
 
-    /** @param took empty if Nonet had to help */
+    /**
+     * Reports that the cluster is ready again.
+     *
+     * @param took empty if Nonet had to help
+     */
     static String readyAgain(Optional<Duration> took) {
         return "ready again after " + took.map(Words::seconds).orElse("help by Nonet");
     }

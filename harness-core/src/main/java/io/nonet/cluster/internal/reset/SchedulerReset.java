@@ -10,7 +10,7 @@ import io.nonet.client.nomad.NomadClient;
  * Gives Nomad's scheduler the settings that it began with. It works on JSON, since Nomad replaces all settings at once, and a newer one has
  * fields that Nonet does not know.
  *
- * @param initial of {@link AgentTimers#initialScheduler}; a setting that it lacks stays as it is
+ * @param initial of {@code AgentTimers.initialScheduler}; a setting that it lacks stays as it is
  */
 public record SchedulerReset(NomadClient nomad, JsonNode initial) {
     private static final String PATH = "/v1/operator/scheduler/configuration";

@@ -1,6 +1,8 @@
 package io.nonet.cluster.internal.running;
 
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.NotReadyException;
 import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Machines;
 import io.nonet.observe.internal.Repair;

@@ -82,7 +82,7 @@ public class AgentSystem {
     }
 
     /**
-     * A copy that waits for no agent that is known to be out of reach. In {@link #answers}, {@link #votes} and the search for leaders and
+     * A copy that waits for no agent that is known to be out of reach. In {@link #answers}, the count of votes and the search for leaders and
      * followers, such an agent counts as silent at once.
      *
      * @param isOutOfReach gets the caller, which is the name of a node or {@link Link#HOST}, and the node of the agent. With the name

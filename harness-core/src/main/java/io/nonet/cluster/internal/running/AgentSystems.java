@@ -1,6 +1,7 @@
 package io.nonet.cluster.internal.running;
 
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.CurrentTopology;
 import io.nonet.cluster.internal.Machines;
@@ -57,7 +58,11 @@ public final class AgentSystems {
         return of(Agent.NOMAD);
     }
 
-    /** @throws EnvironmentUnusableException if the cluster leaves this agent out */
+    /**
+     * The system of an agent.
+     *
+     * @throws EnvironmentUnusableException if the cluster leaves this agent out
+     */
     public AgentSystem of(Agent agent) {
         currentTopology.require(agent);
         return get(agent);

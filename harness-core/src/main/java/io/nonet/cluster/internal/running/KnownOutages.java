@@ -44,7 +44,7 @@ public final class KnownOutages {
                         .orElse(true);
     }
 
-    /** See {@link Readiness#halted}. */
+    /** What stays off, down or frozen on a machine until somebody starts it, such as {@code consul-0/consul is down}. */
     public List<String> halted(Machine machine) {
         String node = machine.node().name();
         if (!machine.isUp()) {

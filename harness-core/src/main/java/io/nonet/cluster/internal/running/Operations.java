@@ -25,8 +25,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 
 /**
- * The rules for all that changes a running cluster: {@link NodeChanges}, {@link Reconfiguration}, {@link CertificateRotation}, {@link
- * GossipRotation}, {@link Snapshots#restore}, {@link Cluster#upgrade} and {@link AgentSystem#restart}.
+ * The rules for all that changes a running cluster: {@code NodeChanges}, {@code Reconfiguration}, {@code CertificateRotation}, {@code
+ * GossipRotation}, {@code Snapshots.restore}, {@link Cluster#upgrade} and the restart of an agent.
  *
  * <ul>
  *   <li>An operation is refused if it would cost Consul or Nomad its quorum, would restart an agent that has a fault, or if another one is

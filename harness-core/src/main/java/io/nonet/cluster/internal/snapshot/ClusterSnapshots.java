@@ -151,7 +151,7 @@ public final class ClusterSnapshots {
     }
 
     /**
-     * Restores the snapshots of a folder, with its keystore, and with Vault's data if that {@linkplain Vault#save was saved} there.
+     * Restores the snapshots of a folder, with its keystore, and with Vault's data if that was saved there.
      *
      * @throws TopologyException if it has none, or as the other method does
      */
@@ -201,7 +201,7 @@ public final class ClusterSnapshots {
      * @param keystore a copy of that folder of a Nomad server
      * @throws TopologyException if a file is no snapshot, is not whole, is of a newer version, or is of another cluster while
      *     the agents can call hosts outside; nothing was changed
-     * @throws EnvironmentUnusableException if a system has no leader, a Nomad server does not answer, or {@link Operations} refuses it;
+     * @throws EnvironmentUnusableException if a system has no leader, a Nomad server does not answer, or {@code Operations} refuses it;
      *     nothing was changed
      */
     public void restore(List<Path> files, Optional<Path> keystore, ForeignJobs jobs) {

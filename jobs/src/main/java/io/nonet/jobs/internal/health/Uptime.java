@@ -258,7 +258,7 @@ public final class Uptime {
         return one.compareTo(other) > 0 ? one : other;
     }
 
-    /** Whether {@link #watch} has any effect: only a test of the JUnit extension can still be failed after a wait. */
+    /** Whether watching a job has any effect: only a test of the JUnit extension can still be failed after a wait. */
     static boolean canWatch(Cluster cluster) {
         return LateChecks.of(cluster.name()).isPresent();
     }

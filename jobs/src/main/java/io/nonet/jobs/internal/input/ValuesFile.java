@@ -160,7 +160,11 @@ public final class ValuesFile {
         return values;
     }
 
-    /** @throws RuntimeException without the text, if it is no JSON */
+    /**
+     * Parses a text as JSON.
+     *
+     * @throws RuntimeException without the text, if it is no JSON
+     */
     public JsonNode json(Path file, String text) {
         try {
             return requireNonNullElse(Json.parse(text, JsonNode.class), NullNode.getInstance());

@@ -63,7 +63,7 @@ public final class JobParser {
     }
 
     /**
-     * As {@link JobFile#parse}, but without a cluster.
+     * Has Nomad parse the file on a machine without a cluster.
      *
      * @param machine any that has the version of Nomad of the topology's servers
      */

@@ -69,7 +69,11 @@ public final class NeededVersion {
                 .orElse(refusal);
     }
 
-    /** @throws JobFileException if Nomad would take the job, and never start it */
+    /**
+     * Checks that this version of Nomad can run the job.
+     *
+     * @throws JobFileException if Nomad would take the job, and never start it
+     */
     public void requireFor(JobModel job) {
         List<Use> uses = new ArrayList<>();
         for (TaskBlock task : job.tasks()) {

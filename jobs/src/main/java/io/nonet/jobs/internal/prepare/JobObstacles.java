@@ -24,7 +24,7 @@ public final class JobObstacles {
     private JobObstacles() {}
 
     /**
-     * Checks that each {@linkplain JobFile#withArtifact file that it was given} replaces an artifact of one of these jobs.
+     * Checks that each file that it was given replaces an artifact of one of these jobs.
      *
      * @throws JobFileException if not, since the tasks would silently run another build
      */

@@ -25,7 +25,11 @@ import java.util.Map;
  * of a cluster after a test removes the namespace, the keys and the variables again.
  */
 public record JobPreparation(RunningCluster cluster) {
-    /** @throws JobFileException if the file is wrong, or the clients cannot run the job */
+    /**
+     * Gives the cluster what a job needs, and has Nomad plan the job.
+     *
+     * @throws JobFileException if the file is wrong, or the clients cannot run the job
+     */
     public PlannedJob prepare(JobFile file) {
         return prepare(file, KeptData.NONE);
     }
@@ -52,7 +56,11 @@ public record JobPreparation(RunningCluster cluster) {
         return planned;
     }
 
-    /** @param together the jobs that will run with it, so that its host volumes are made where they suit all. It may be among them */
+    /**
+     * Prepares the cluster for one of several jobs.
+     *
+     * @param together the jobs that will run with it, so that its host volumes are made where they suit all. It may be among them
+     */
     public PlannedJob prepare(AdaptedJob job, List<AdaptedJob> together, KeptData data) {
         if (together.isEmpty()) {
             JobObstacles.requireArtifactsUsed(job, List.of(job));

@@ -31,7 +31,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** Defines the waits of a {@link RunningJob}: the condition of each, and its default time limit. */
+/** Defines the waits of a {@code RunningJob}: the condition of each, and its default time limit. */
 public record JobWaits(SubmittedJob job, Limit limitBy) {
 
     /**

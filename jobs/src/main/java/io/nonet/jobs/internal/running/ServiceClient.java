@@ -84,7 +84,11 @@ public final class ServiceClient {
      * @param name the name in reports
      */
     public record Target(String name, String url) {
-        /** @param path such as {@code /health}; the first slash may be missing */
+        /**
+         * A request for a path.
+         *
+         * @param path such as {@code /health}; the first slash may be missing
+         */
         public static Target of(Instance instance, String path) {
             String address = instance.address() + ":" + instance.port();
             HttpUrl url = requireNonNull(HttpUrl.get("http://" + address + "/").resolve(path), path);

@@ -65,7 +65,7 @@ public final class TrafficSender implements ServiceTraffic {
 
     private volatile boolean isClosed;
 
-    /** Present for the traffic of a {@link RunningJob}. */
+    /** Present for the traffic of a {@code RunningJob}. */
     private Optional<SubmittedJob> job = Optional.empty();
 
     private Optional<ChangesUnderWay> changes = Optional.empty();
@@ -152,7 +152,7 @@ public final class TrafficSender implements ServiceTraffic {
         return new TrafficSender(service, timeline, pause, clients, () -> 0, () -> {});
     }
 
-    /** Like {@link #discovering(Cluster, String, String)}, with the path {@code /}. */
+    /** Sends requests to a service that it finds in Consul, with the path {@code /}. */
     public static TrafficSender discovering(Cluster cluster, Machines machines, String service) {
         return discovering(cluster, machines, service, "/");
     }
@@ -190,7 +190,7 @@ public final class TrafficSender implements ServiceTraffic {
         return traffic;
     }
 
-    /** Like {@link #discovering(Cluster, String)}, for a service with checks and the provider {@code nomad}. */
+    /** Sends requests to a service with checks and the provider {@code nomad}. */
     public static TrafficSender discoveringInNomad(Cluster cluster, Machines machines, String service) {
         NomadService listed = new NomadService(service, instance -> true);
         AtomicReference<List<Instance>> passing = new AtomicReference<>(List.of());

@@ -91,7 +91,7 @@ public record AgentProfiles(
             this(outcome, place, key, detail, Agent.NOMAD, new VersionRange(""));
         }
 
-        /** Returns the note on a key that {@link SettingTable} lacks. */
+        /** Returns the note on a key that {@code SettingTable} lacks. */
         public static Note ofUnknownKey(Agent agent, String place, String key) {
             return new Note(Outcome.LEFT_OUT, place, key, "unknown to Nonet", agent, new VersionRange(""));
         }

@@ -2,6 +2,7 @@ package io.nonet.topology.profiles.internal;
 
 import io.nonet.support.internal.Implementations;
 import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyException;
 import java.nio.file.Path;
 import java.util.List;
 

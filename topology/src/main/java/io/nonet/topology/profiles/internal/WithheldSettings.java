@@ -10,7 +10,7 @@ import java.util.Map;
  * The parts of the user's agent configuration ({@code --like}) that are not copied to any test node. They may be secret, so they are
  * neither printed nor stored.
  *
- * @param values for each derived node by its name: masked metadata, and a {@link MissingValue} for each name that a template lacks. Their keys are
+ * @param values for each derived node by its name: masked metadata, and a {@code MissingValue} for each name that a template lacks. Their keys are
  *     such as {@code client.meta.zone} and {@code datacenter}
  * @param texts the files of each kind of agent, by its label and the name of its first node
  * @param stated all their settings, by the same

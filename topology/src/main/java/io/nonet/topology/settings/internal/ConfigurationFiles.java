@@ -23,7 +23,11 @@ public final class ConfigurationFiles {
         return file;
     }
 
-    /** @throws TopologyException if the file sets a key that Nonet sets for each node, such as a port; the message lists such keys with their lines */
+    /**
+     * Checks that the agents can be given this file.
+     *
+     * @throws TopologyException if the file sets a key that Nonet sets for each node, such as a port; the message lists such keys with their lines
+     */
     public static void requireUsable(ConfigurationFile file) {
         SettingTable.requireNoneRefused(file.agent(), file.name(), file.text());
     }

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /**
  * Predicts how an agent merges its configuration files. It follows {@code Merge} in {@code command/agent/config.go} of Nomad 1.6.3, and in
- * {@code agent/config/merge.go} of Consul. The agent does it itself, and {@link ReportedSettings} compares the results.
+ * {@code agent/config/merge.go} of Consul. The agent does it itself, and {@code ReportedSettings} compares the results.
  */
 public final class Merge {
     /** In Nomad, a later {@code false} does not undo these. */
@@ -34,7 +34,11 @@ public final class Merge {
         return of(agent, files, false);
     }
 
-    /** @param replacesTemplate whether a later {@code client.template} block replaces an earlier one, as in older versions of Nomad */
+    /**
+     * Merges an agent's files as the agent does.
+     *
+     * @param replacesTemplate whether a later {@code client.template} block replaces an earlier one, as in older versions of Nomad
+     */
     public static AgentSettings of(Agent agent, List<List<AgentSetting>> files, boolean replacesTemplate) {
         List<AgentSetting> all = new ArrayList<>();
         for (List<AgentSetting> file : files) {

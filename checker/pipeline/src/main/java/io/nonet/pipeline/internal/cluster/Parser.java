@@ -28,7 +28,7 @@ public final class Parser implements AutoCloseable {
 
     private final LoneMachine lone;
 
-    /** Starts one for all clusters that have the {@link #versions} of this one. Its image must exist. */
+    /** Starts one for all clusters that have the versions of this one. Its image must exist. */
     public Parser(Host host, Topology base) {
         this.lone = host.engine().get().loneMachine(JobCluster.versions(base));
     }

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  *
  * @param files their paths from the root of the repository
  * @param result in words, such as {@code healthy, with stand-ins}
- * @param steps the disturbances that have a result, or else {@link #START} or {@link #DRY_RUN}
+ * @param steps the disturbances that have a result, or else {@link JobFinding#START} or {@link JobFinding#DRY_RUN}
  * @param findings those of the worst problem first
  * @param diagnosis that of its trial, without the failures that are accepted
  * @param notChecked what its result does not cover

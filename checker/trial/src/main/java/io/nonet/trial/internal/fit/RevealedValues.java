@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/** Gives the clients of a {@code --like} cluster some of the values that were {@link WithheldSettings} from them, such as metadata that a job needs. */
+/** Gives the clients of a {@code --like} cluster some of the values that were {@code WithheldSettings} from them, such as metadata that a job needs. */
 final class RevealedValues {
     private static final String META = "client.meta.";
 

@@ -1,6 +1,7 @@
 package io.nonet.trial.internal.rollout;
 
 import io.nonet.client.ClientException;
+import io.nonet.cluster.NotReadyException;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.Capability;
 import io.nonet.cluster.internal.Machine;

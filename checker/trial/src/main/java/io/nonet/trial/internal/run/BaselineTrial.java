@@ -16,7 +16,11 @@ interface BaselineTrial {
      */
     record Result(List<JobTried> results, Optional<Ending> ending) {}
 
-    /** @param recorder gets each result, and returns it */
+    /**
+     * Runs the trial.
+     *
+     * @param recorder gets each result, and returns it
+     */
     Result run(
             TrialRequest request,
             List<Disturbance> disturbances,

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /**
  * Formats rows as text in aligned columns, two spaces apart.
  *
- * <p>On a terminal, the widest cells are wrapped at spaces and after commas, so that lines fit, and have at most {@link #WIDTH} characters. A
+ * <p>On a terminal, the widest cells are wrapped at spaces and after commas, so that lines fit, and have at most {@link Terminal#WIDTH} characters. A
  * line gets wider only if a part of a cell that cannot be wrapped is too long. Elsewhere, such as in a pipe, each row is one line,
  * because scripts read it by line.
  */

@@ -117,7 +117,7 @@ public final class CommandRecorder {
     /**
      * Adds the jobs that it has submitted, so that a replay can start them.
      *
-     * @param files as the user has given them
+     * @param ofJobs makes their record
      */
     public synchronized void startedJobs(ClusterDirectory directory, Function<List<String>, JobsRecord> ofJobs) {
         if (output == null) {

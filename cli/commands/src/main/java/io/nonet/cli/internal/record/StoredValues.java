@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 final class StoredValues {
     private StoredValues() {}
 
-    /** Lends the values to a {@link SecretMask}, and saves those that it adds. They stay beside the cluster's keys, and are deleted with them. */
+    /** Lends the values to a {@code SecretMask}, and saves those that it adds. They stay beside the cluster's keys, and are deleted with them. */
     static synchronized void lend(ClusterDirectory directory, Consumer<List<String>> mask) throws IOException {
         if (!Files.isDirectory(directory.path())) {
             mask.accept(new ArrayList<>());

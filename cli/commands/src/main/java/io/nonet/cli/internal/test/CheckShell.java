@@ -53,7 +53,11 @@ public final class CheckShell {
         return shell;
     }
 
-    /** @throws EnvironmentUnusableException if there is no shell */
+    /**
+     * Runs the command.
+     *
+     * @throws EnvironmentUnusableException if there is no shell
+     */
     public static Process start(ProcessBuilder shell) {
         try {
             return shell.start();
