@@ -32,27 +32,33 @@
         <dependency>
             <groupId>io.nonet</groupId>
             <artifactId>nonet-cloud-adapter-do</artifactId>
+            <scope>runtime</scope>
         </dependency>
-        <!-- The following dependencies are mostly for scenarios and reports. -->
+        <!-- The commands bring most of these anyway. The tests of this module use them, too. -->
         <dependency>
             <groupId>io.nonet</groupId>
             <artifactId>nonet-reports</artifactId>
+            <scope>runtime</scope>
         </dependency>
         <dependency>
             <groupId>io.nonet</groupId>
             <artifactId>nonet-jobs</artifactId>
+            <scope>runtime</scope>
         </dependency>
         <dependency>
             <groupId>io.nonet</groupId>
             <artifactId>nonet-trial</artifactId>
+            <scope>runtime</scope>
         </dependency>
         <dependency>
             <groupId>io.nonet</groupId>
             <artifactId>nonet-pipeline</artifactId>
+            <scope>runtime</scope>
         </dependency>
         <dependency>
             <groupId>io.nonet</groupId>
             <artifactId>nonet-scenarios</artifactId>
+            <scope>runtime</scope>
         </dependency>
         <dependency>
             <groupId>io.nonet</groupId>
@@ -78,22 +84,27 @@
         <dependency>
             <groupId>io.nonet</groupId>
             <artifactId>nonet-procedures</artifactId>
+            <scope>runtime</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.junit.platform</groupId>
+            <artifactId>junit-platform-engine</artifactId>
+            <scope>runtime</scope>
         </dependency>
         <dependency>
             <groupId>org.junit.platform</groupId>
             <artifactId>junit-platform-launcher</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>com.fasterxml.jackson.core</groupId>
-            <artifactId>jackson-core</artifactId>
+            <scope>runtime</scope>
         </dependency>
         <dependency>
             <groupId>com.fasterxml.jackson.core</groupId>
             <artifactId>jackson-databind</artifactId>
+            <scope>runtime</scope>
         </dependency>
         <dependency>
             <groupId>org.awaitility</groupId>
             <artifactId>awaitility</artifactId>
+            <scope>runtime</scope>
         </dependency>
         <dependency>
             <groupId>org.slf4j</groupId>

@@ -129,13 +129,6 @@
             <artifactId>mockwebserver3</artifactId>
             <scope>test</scope>
         </dependency>
-        <!-- The architecture rules for all modules. -->
-        <dependency>
-            <groupId>io.nonet</groupId>
-            <artifactId>nonet-topology</artifactId>
-            <type>test-jar</type>
-            <scope>test</scope>
-        </dependency>
         <dependency>
             <groupId>com.tngtech.archunit</groupId>
             <artifactId>archunit-junit6</artifactId>

@@ -16,6 +16,10 @@
             <artifactId>nonet-harness-core</artifactId>
         </dependency>
         <dependency>
+            <groupId>io.nonet</groupId>
+            <artifactId>nonet-topology</artifactId>
+        </dependency>
+        <dependency>
             <groupId>com.fasterxml.jackson.core</groupId>
             <artifactId>jackson-databind</artifactId>
         </dependency>

@@ -30,10 +30,12 @@ import org.awaitility.core.ConditionTimeoutException;
  * The base of all mechanisms that change one node. Runs commands there, waits for conditions, and checks agents.
  *
  * <p>A subclass checks its target, injects and heals the fault, and proves both. {@code heal} must be safe to repeat, since it also runs
- * after an injection that failed halfway. A fault that changes something on the node needs an {@link Leftover}. One that lets its
- * agent work overrides its {@code footprint}, so that schedules may overlap it with faults that need this agent.
+ * after an injection that failed halfway. A fault that changes something on the node needs a {@link Leftover}.
  *
- * <p>Nodes have bash, perl, curl, nft, strace and prlimit, but no dig. Rules for nft need a table of their own, because Nonet replaces the
+ * <p>Nodes are not privileged. They have Docker's default capabilities and those that their components ask for, as in
+ * {@code Links.capabilities}. So check that healing needs no other right.
+ *
+ * <p>Nodes have bash, perl, curl, nft, ps, strace and prlimit, but no dig. Rules for nft need a table of their own, because Nonet replaces the
  * tables {@code nonet} and {@code nonet_faults}. Control groups can be changed only on Nomad clients.
  */
 abstract class NodeMechanism<F extends NodeFault> extends Mechanism {

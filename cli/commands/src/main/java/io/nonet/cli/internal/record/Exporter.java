@@ -1,5 +1,6 @@
 package io.nonet.cli.internal.record;
 
+import io.nonet.cli.internal.host.InputFile.WrongFileException;
 import io.nonet.observe.Observation.CommandCalled;
 import io.nonet.support.internal.Implementations;
 import io.nonet.topology.Topology;
