@@ -11,6 +11,7 @@ import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.junit.NonetExtension;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Versions;
 import io.nonet.topology.internal.EffectiveSettings;
 import io.nonet.topology.internal.ReportedSettings;
 import io.nonet.topology.settings.internal.AgentSettings;
@@ -102,10 +103,18 @@ class EverySettingIT {
                             && !row[3].equals("block")
                             && !valueOf(row[1], row[3]).isEmpty())
                     .map(row -> written(row[1].replace("*", "x"), valueOf(row[1], row[3])))
+                    .filter(line -> isKnownToTheDefaultVersion(agent, line))
                     .collect(Collectors.joining("\n"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** The agents would not get another setting, and with such a gap no test passes. */
+    private static boolean isKnownToTheDefaultVersion(Agent agent, String line) {
+        return AgentSettings.innermost(ConfigurationReader.read("", line)).stream()
+                .flatMap(setting -> SettingTable.find(agent, setting).stream())
+                .allMatch(row -> row.versions().contains(Versions.DEFAULT.of(agent)));
     }
 
     private static String written(String key, String value) {
