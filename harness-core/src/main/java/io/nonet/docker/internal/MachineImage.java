@@ -124,10 +124,6 @@ final class MachineImage {
                 .toList();
     }
 
-    static Optional<String> anyId(DockerClient docker) {
-        return images(docker).map(Image::getId).findFirst();
-    }
-
     private static Stream<Image> images(DockerClient docker) {
         return docker.listImagesCmd().withReferenceFilter(REPOSITORY + ":*").exec().stream();
     }
