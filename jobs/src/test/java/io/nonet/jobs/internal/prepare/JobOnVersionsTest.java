@@ -215,7 +215,7 @@ class JobOnVersionsTest {
         Map<String, Integer> least = new TreeMap<>();
         for (String folder : List.of(
                 "../scenarios/src/main/resources/jobs",
-                "../chaos/src/main/resources/jobs",
+                "../extras/histories/src/main/resources/jobs",
                 "../examples/own-job-test")) {
             try (Stream<Path> files = Files.list(Path.of(folder))) {
                 for (Path file :
