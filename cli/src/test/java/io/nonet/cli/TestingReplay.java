@@ -2,7 +2,7 @@ package io.nonet.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.cli.internal.command.HumanText;
+import io.nonet.support.internal.ShellWord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +22,7 @@ final class TestingReplay {
         Path launcher = Files.writeString(
                 folder.resolve("nonet"),
                 "#!/bin/sh\nexec "
-                        + HumanText.commandLine(
+                        + ShellWord.line(
                                 List.of(JAVA, "-XX:TieredStopAtLevel=1", "-jar", System.getProperty("nonet.jar")))
                         + " \"$@\"\n");
         assertThat(launcher.toFile().setExecutable(true)).isTrue();

@@ -1,5 +1,6 @@
 package io.nonet.client;
 
+import io.nonet.support.internal.MessageText;
 import java.util.regex.Pattern;
 
 /** The agent answered with an HTTP error status. */
@@ -57,7 +58,7 @@ public final class ApiException extends ClientException {
         if (text.isEmpty()) {
             return "(no explanation)";
         }
-        return text.length() <= MESSAGE_LIMIT ? text : text.substring(0, MESSAGE_LIMIT) + "…";
+        return MessageText.shortened(text, MESSAGE_LIMIT);
     }
 
     @Override

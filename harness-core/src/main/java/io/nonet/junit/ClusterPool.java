@@ -8,6 +8,7 @@ import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.Provisioner;
 import io.nonet.cluster.internal.ShutdownHook;
 import io.nonet.cluster.internal.Waiting;
+import io.nonet.cluster.internal.Words;
 import io.nonet.cluster.internal.launch.ClusterLauncher;
 import io.nonet.cluster.internal.launch.ExistingClusters;
 import io.nonet.cluster.internal.launch.LaunchListener;
@@ -19,7 +20,6 @@ import io.nonet.docker.internal.DockerProvisioner;
 import io.nonet.junit.internal.ClusterRequest;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Timeline;
-import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
 import java.math.BigDecimal;
@@ -35,7 +35,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -271,10 +270,7 @@ final class ClusterPool implements AutoCloseable {
         @Override
         public Run begin(Topology named) {
             name = named.name();
-            LOG.info(
-                    "Launching cluster {}: {}",
-                    name,
-                    named.nodes().stream().map(NodeSpec::name).collect(Collectors.joining(", ")));
+            LOG.info("Launching cluster {}: {}", name, Words.names(named.nodes()));
             return new Run(run.folder().runId(), run.timeline());
         }
 

@@ -52,8 +52,7 @@ final class ConsulSnapshot {
     private static boolean isInCatalog(Cluster cluster, NodeSpec node) {
         ConsulClient agent = cluster.consul(node);
         Set<String> services = agent.services().ids();
-        Set<String> checks =
-                agent.api().get("/v1/agent/checks").send().mapOf(JsonNode.class).keySet();
+        Set<String> checks = agent.services().checks().keySet();
         if (services.isEmpty() && checks.isEmpty()) {
             return true;
         }

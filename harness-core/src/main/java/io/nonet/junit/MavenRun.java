@@ -2,7 +2,7 @@ package io.nonet.junit;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.nonet.cluster.internal.ShellWord;
+import io.nonet.support.internal.ShellWord;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

@@ -4,9 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.Keep;
 import io.nonet.cluster.internal.Provisioner;
-import io.nonet.cluster.internal.ShellWord;
 import io.nonet.docker.internal.DockerProvisioner;
 import io.nonet.junit.internal.Scenario;
+import io.nonet.support.internal.ShellWord;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;

@@ -10,11 +10,11 @@ import io.nonet.observe.ObservationListener;
 import io.nonet.observe.RunFolder;
 import io.nonet.observe.TimedObservation;
 import io.nonet.observe.internal.PageWriter;
+import io.nonet.support.internal.Implementations;
 import io.nonet.support.internal.VisibleText;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.ServiceLoader;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,8 +58,7 @@ final class TestLog implements ObservationListener {
     /** Writes the page of a run that has ended, and says where it is. An error in that must not hide the test's own. */
     static void showPage(RunFolder folder) {
         try {
-            ServiceLoader.load(PageWriter.class, PageWriter.class.getClassLoader())
-                    .findFirst()
+            Implementations.find(PageWriter.class)
                     .ifPresentOrElse(
                             pages -> LOG.warn(
                                     "Report: {}", pages.write(folder.runFile()).toUri()),

@@ -222,7 +222,7 @@ class ImagesIT {
         assertThat(printedBy(cluster)).isEqualTo(LAYERED);
     }
 
-    /** As droplets and the clients of earlier releases get it. */
+    /** As droplets get it. */
     @Test
     void aCopyHasTheSameFiles(RunningCluster cluster) throws IOException, InterruptedException {
         Machine client = cluster.machines().of("node-0");

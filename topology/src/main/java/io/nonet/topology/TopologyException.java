@@ -1,5 +1,6 @@
 package io.nonet.topology;
 
+import io.nonet.support.internal.MessageText;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -83,9 +84,7 @@ public final class TopologyException extends RuntimeException {
 
     /** Escapes control characters and cuts long texts: they may come from a file and are printed on a terminal. */
     private static String printable(String text, int longest) {
-        boolean cut = text.codePointCount(0, text.length()) > longest;
-        String shown = cut ? text.substring(0, text.offsetByCodePoints(0, longest)) + "…" : text;
-        Matcher invisible = INVISIBLE.matcher(shown);
+        Matcher invisible = INVISIBLE.matcher(MessageText.shortened(text, longest));
         return invisible.replaceAll(c -> String.format("\\\\u%04x", c.group().codePointAt(0)));
     }
 }

@@ -5,7 +5,7 @@ import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Parallel;
-import io.nonet.cluster.internal.Words;
+import io.nonet.support.internal.MessageText;
 import io.nonet.topology.Agent;
 import java.util.List;
 
@@ -16,15 +16,15 @@ record ClusterPower(Session session) {
                 .filter(machine -> machine.isUp() || machine.silence().isPresent())
                 .toList();
         if (!up.isEmpty()) {
-            session.listener().step("stopping " + Words.count(up.size(), "machine") + " ...");
+            session.listener().step("stopping " + MessageText.count(up.size(), "machine") + " ...");
         }
         // Half of a cluster would go on, and give up the other half's jobs and servers.
         session.caller().indivisibly(() -> {
             Parallel.forEach(up, this::stop);
             // The container of a machine whose power was cut still runs.
             Parallel.forEach(session.cluster().machines().allOff(), Machine::powerOff);
-            session.result(
-                    "Stopped cluster " + session.cluster().name() + ": " + Words.count(up.size(), "machine") + ".");
+            session.result("Stopped cluster " + session.cluster().name() + ": "
+                    + MessageText.count(up.size(), "machine") + ".");
             return up;
         });
     }

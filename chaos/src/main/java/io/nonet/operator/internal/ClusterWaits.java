@@ -16,6 +16,7 @@ import io.nonet.cluster.internal.operation.OperationCall;
 import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.internal.running.AgentSystems;
 import io.nonet.observe.Observation.Step;
+import io.nonet.support.internal.MessageText;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
@@ -81,7 +82,7 @@ record ClusterWaits(Cluster cluster, AgentSystems systems) {
     List<Allocation> awaitAllocations(String job, String status, int count) {
         AtomicReference<List<Allocation>> found = new AtomicReference<>(List.of());
         await(
-                "the job " + job + " has " + count + " " + status + (count == 1 ? " allocation" : " allocations"),
+                "the job " + job + " has " + MessageText.count(count, status + " allocation"),
                 () -> {
                     List<Allocation> all = nomad().inNamespace("*").allocations().list().stream()
                             .filter(allocation -> allocation.jobId().equals(job))

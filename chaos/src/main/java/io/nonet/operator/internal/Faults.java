@@ -12,9 +12,9 @@ import io.nonet.cluster.NoAgreedLeaderException;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.ServiceControl;
-import io.nonet.cluster.internal.Words;
 import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.internal.running.RunningCluster;
+import io.nonet.support.internal.MessageText;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
@@ -104,13 +104,13 @@ record Faults(Session session) {
                 if (!leader.equals(known.put(agent, leader))) {
                     session.listener()
                             .note("  " + leader + " leads " + agent.title() + " after "
-                                    + Words.seconds(cluster().timeline().since(start)));
+                                    + MessageText.seconds(cluster().timeline().since(start)));
                 }
             });
             Duration left = time.minus(cluster().timeline().since(start));
             LockSupport.parkNanos(this, Math.min(POLL.toNanos(), left.toNanos()));
             if (Thread.currentThread().isInterrupted()) {
-                throw new TerminalFailureException("interrupted while holding for " + Words.duration(time));
+                throw new TerminalFailureException("interrupted while holding for " + MessageText.duration(time));
             }
         }
     }

@@ -13,9 +13,9 @@ import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NoAgreedLeaderException;
 import io.nonet.cluster.NotReadyException;
 import io.nonet.cluster.internal.UnfinishedOperation;
-import io.nonet.cluster.internal.Words;
 import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.observe.internal.Repair;
+import io.nonet.support.internal.MessageText;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.TopologyException;
 import java.time.Duration;
@@ -129,7 +129,7 @@ record Healing(Session session) {
 
     private Healed healFaults(Function<FaultInjector, Healed> healing) {
         Healed healed = healing.apply(session.injector());
-        result("healed: " + Words.count(healed.faults(), "fault"));
+        result("healed: " + MessageText.count(healed.faults(), "fault"));
         healed.leftovers().forEach(found -> result("also restored: " + found));
         restoreTokens();
         return healed;

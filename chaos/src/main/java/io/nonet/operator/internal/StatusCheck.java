@@ -19,6 +19,7 @@ import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.operator.internal.CheckedStatus.AgentStatus;
 import io.nonet.operator.internal.CheckedStatus.NodeStatus;
+import io.nonet.support.internal.MessageText;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Link;
 import io.nonet.topology.NodeSpec;
@@ -229,8 +230,7 @@ public final class StatusCheck {
     private Optional<String> advice(boolean allAnswer, boolean isPartlyOff) {
         int active = new FaultInjector(cluster).active().size();
         if (active > 0) {
-            return Optional.of(active + (active == 1 ? " active fault" : " active faults") + "; see ./nonet faults"
-                    + nameOption + ".");
+            return Optional.of(MessageText.count(active, "active fault") + "; see ./nonet faults" + nameOption + ".");
         }
         if (isPartlyOff) {
             return Optional.of("./nonet start" + nameOption + " starts the machines that are off.");

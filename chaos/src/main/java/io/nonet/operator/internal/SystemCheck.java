@@ -12,6 +12,7 @@ import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NoAgreedLeaderException;
 import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Parallel;
+import io.nonet.cluster.internal.Words;
 import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.internal.running.AgentSystems;
 import io.nonet.cluster.internal.running.RunningCluster;
@@ -28,7 +29,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -172,7 +172,7 @@ public final class SystemCheck {
             }
         });
         List<String> problems = new ArrayList<>();
-        byProblem.forEach((problem, alike) -> problems.add(names(alike) + ": " + problem));
+        byProblem.forEach((problem, alike) -> problems.add(Words.names(alike) + ": " + problem));
         return problems;
     }
 
@@ -220,7 +220,7 @@ public final class SystemCheck {
         if (leader.isPresent() && lost.contains(leader.get())) {
             whom = "leader " + leader.get().name();
         } else if (!lost.isEmpty() && !majority.contains(node)) {
-            whom = (lost.size() == 1 ? "server " : "servers ") + names(lost);
+            whom = (lost.size() == 1 ? "server " : "servers ") + Words.names(lost);
         } else {
             return Optional.empty();
         }
@@ -251,9 +251,5 @@ public final class SystemCheck {
         return servers.stream().noneMatch(AgentStatus::leader)
                 && servers.stream().filter(SystemCheck::answers).count()
                         > system.servers().size() / 2;
-    }
-
-    private static String names(List<NodeSpec> nodes) {
-        return nodes.stream().map(NodeSpec::name).collect(Collectors.joining(", "));
     }
 }

@@ -12,7 +12,6 @@ import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.Place;
 import io.nonet.cluster.internal.ProvisionedCluster;
 import io.nonet.cluster.internal.Provisioner;
-import io.nonet.digitalocean.internal.LocalState.DropletCluster;
 import io.nonet.digitalocean.internal.setup.MachineSetUp;
 import io.nonet.digitalocean.internal.setup.MachineSetUp.Programs;
 import io.nonet.digitalocean.internal.ssh.OperatorKey;

@@ -1,7 +1,6 @@
 package io.nonet.digitalocean.internal;
 
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.digitalocean.internal.LocalState.DropletCluster;
 import io.nonet.digitalocean.internal.api.DigitalOceanException;
 import java.time.Duration;
 import java.util.Map;

@@ -3,40 +3,26 @@ package io.nonet.digitalocean.internal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.IgnoredFolder;
 import io.nonet.cluster.internal.Lease;
 import io.nonet.cluster.internal.Owner;
-import io.nonet.cluster.internal.TopologyText;
 import io.nonet.digitalocean.internal.ssh.OperatorKey;
 import io.nonet.digitalocean.internal.ssh.SshAccess;
 import io.nonet.digitalocean.internal.ssh.SshMachine.Power;
 import io.nonet.observe.files.internal.OwnerOnly;
 import io.nonet.support.internal.FileErrors;
 import io.nonet.topology.NodeSpec;
-import io.nonet.topology.Subnet;
-import io.nonet.topology.Topology;
-import io.nonet.topology.TopologyException;
-import io.nonet.topology.internal.Addresses;
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.time.DateTimeException;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -261,127 +247,6 @@ record LocalState(Path path) {
                     Files.deleteIfExists(file);
                 }
             }
-        }
-    }
-
-    /**
-     * The description of a cluster on DigitalOcean, through which one command passes it to the next. It contains no secrets.
-     *
-     * @param hourly the price of all droplets in US dollars an hour
-     * @param range the range of the private network
-     * @param binaries where the droplets get their programs; they download them if the file does not say
-     * @param operator the address that the firewall admits; empty if the file does not say
-     * @param droplets in node order; empty until they are created
-     * @param complete whether the launch was finished
-     */
-    record DropletCluster(
-            RunId run,
-            String region,
-            BigDecimal hourly,
-            Lease lease,
-            Topology topology,
-            Subnet range,
-            Binaries binaries,
-            Optional<OperatorAddress> operator,
-            List<NodeDroplet> droplets,
-            boolean complete) {
-        private static final JsonMapper JSON = JsonMapper.builder().build();
-
-        DropletCluster withDroplets(List<NodeDroplet> created) {
-            return new DropletCluster(
-                    run, region, hourly, lease, topology, range, binaries, operator, created, complete);
-        }
-
-        DropletCluster withOperator(OperatorAddress admitted) {
-            return new DropletCluster(
-                    run, region, hourly, lease, topology, range, binaries, Optional.of(admitted), droplets, complete);
-        }
-
-        DropletCluster asComplete() {
-            return new DropletCluster(run, region, hourly, lease, topology, range, binaries, operator, droplets, true);
-        }
-
-        Addresses addresses() {
-            Map<String, String> byNode = new LinkedHashMap<>();
-            droplets.forEach(droplet -> byNode.put(droplet.node().name(), droplet.privateAddress()));
-            return new Addresses(range, byNode);
-        }
-
-        String json() {
-            ObjectNode json = JSON.createObjectNode()
-                    .put("run", run.toString())
-                    .put("region", region)
-                    .put("dollarsAnHour", hourly.toPlainString())
-                    .put("range", range.toString())
-                    .put("binaries", binaries.name().toLowerCase(Locale.ROOT))
-                    .put("complete", complete);
-            operator.ifPresent(admitted ->
-                    json.putObject("operator").put("address", admitted.cidr()).put("lookedUp", admitted.isLookedUp()));
-            json.putObject("lease")
-                    .put("run", lease.run())
-                    .put("owner", lease.owner().toString())
-                    .put("mark", RunEnd.markOf(lease.owner()))
-                    .put("detached", lease.detached())
-                    .put("expires", lease.expires().toString())
-                    .put("directory", lease.directory().toString());
-            json.put("topology", TopologyText.write(topology, new Addresses(range, Map.of())));
-            var array = json.putArray("droplets");
-            droplets.forEach(droplet -> array.addObject()
-                    .put("node", droplet.node().name())
-                    .put("id", droplet.id())
-                    .put("public", droplet.publicAddress())
-                    .put("private", droplet.privateAddress()));
-            return json.toPrettyString() + "\n";
-        }
-
-        /**
-         * Parses the text of {@link #json}.
-         *
-         * @throws IllegalArgumentException if it is invalid
-         */
-        static DropletCluster read(String text) {
-            try {
-                JsonNode json = JSON.readTree(text);
-                RunId run = RunId.parse(json.path("run").asText()).orElseThrow(() -> invalid("run"));
-                JsonNode lease = json.path("lease");
-                Topology topology = TopologyText.read(
-                                run.cluster(), json.path("topology").asText())
-                        .orElseThrow(() -> invalid("topology"));
-                List<NodeDroplet> droplets = new ArrayList<>();
-                for (JsonNode droplet : json.path("droplets")) {
-                    droplets.add(new NodeDroplet(
-                            topology.node(droplet.path("node").asText()),
-                            droplet.path("id").asLong(),
-                            droplet.path("public").asText(),
-                            droplet.path("private").asText()));
-                }
-                return new DropletCluster(
-                        run,
-                        json.path("region").asText(),
-                        new BigDecimal(json.path("dollarsAnHour").asText()),
-                        new Lease(
-                                lease.path("run").asText(),
-                                Owner.parse(lease.path("owner").asText()).orElseThrow(() -> invalid("lease.owner")),
-                                lease.path("detached").asBoolean(),
-                                Instant.parse(lease.path("expires").asText()),
-                                Path.of(lease.path("directory").asText())),
-                        topology,
-                        Subnet.parse(json.path("range").asText()),
-                        json.path("binaries").asText().equals("upload") ? Binaries.UPLOAD : Binaries.DOWNLOAD,
-                        Optional.ofNullable(json.get("operator"))
-                                .map(operator -> new OperatorAddress(
-                                        operator.path("address").asText(),
-                                        operator.path("lookedUp").asBoolean())),
-                        droplets,
-                        json.path("complete").asBoolean());
-            } catch (JsonProcessingException | DateTimeException | TopologyException | NumberFormatException e) {
-                throw new IllegalArgumentException("not a record of a droplet cluster: " + e.getMessage(), e);
-            }
-        }
-
-        private static IllegalArgumentException invalid(String field) {
-            return new IllegalArgumentException(
-                    "not a record of a droplet cluster: " + field + " is missing or invalid");
         }
     }
 }

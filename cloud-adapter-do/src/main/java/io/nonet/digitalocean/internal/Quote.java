@@ -1,5 +1,6 @@
 package io.nonet.digitalocean.internal;
 
+import io.nonet.support.internal.MessageText;
 import io.nonet.topology.Subnet;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -75,7 +76,7 @@ public record Quote(LaunchPlan plan, String image, Subnet range, List<Line> line
     @Override
     public String toString() {
         int droplets = plan.topology().nodes().size();
-        return droplets + (droplets == 1 ? " droplet in " : " droplets in ") + plan.region() + " ("
+        return MessageText.count(droplets, "droplet") + " in " + plan.region() + " ("
                 + lines.stream().map(line -> line.count() + " × " + line.size()).collect(Collectors.joining(", "))
                 + "): " + dollars(hourly()) + " an hour";
     }

@@ -6,6 +6,7 @@ import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Owner;
 import io.nonet.observe.files.internal.OwnerOnly;
+import io.nonet.support.internal.Folders;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,11 +19,8 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.DateTimeException;
 import java.time.Instant;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.stream.Stream;
 
 /**
  * The folder of a run's {@link Reaper}, in the user's cache: the {@link RunEnd}, the reaper's process ID, its log and its classes. It
@@ -146,14 +144,8 @@ record ReaperFolder(Path parent, RunId run, Clock clock) {
 
     private void delete() {
         try {
-            List<Path> files;
-            try (Stream<Path> all = Files.walk(path())) {
-                files = all.sorted(Comparator.reverseOrder()).toList();
-            }
             Files.deleteIfExists(endFile());
-            for (Path file : files) {
-                Files.deleteIfExists(file);
-            }
+            Folders.delete(path());
         } catch (NoSuchFileException | DirectoryNotEmptyException | UncheckedIOException e) {
             // Another process deletes it, too.
         } catch (IOException e) {

@@ -14,7 +14,6 @@ import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.ProvisionedCluster;
 import io.nonet.digitalocean.fake.FakeBehavior;
 import io.nonet.digitalocean.fake.FakeDigitalOcean;
-import io.nonet.digitalocean.internal.LocalState.DropletCluster;
 import io.nonet.digitalocean.internal.api.Exchange;
 import io.nonet.digitalocean.internal.api.Exchange.Reply;
 import io.nonet.digitalocean.internal.setup.MachineSetUp;

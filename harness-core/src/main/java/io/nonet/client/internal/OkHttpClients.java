@@ -24,7 +24,10 @@ public final class OkHttpClients {
         POOLS.forEach(ConnectionPool::evictAll);
     }
 
-    /** For a client that connects in the calling thread, and neither repeats a call nor sends it elsewhere. */
+    /**
+     * For a client that neither repeats a call nor sends it elsewhere. It connects in the calling thread, since a time-out would otherwise hide why
+     * the connection has failed.
+     */
     public static OkHttpClient.Builder oneAttempt() {
         return new OkHttpClient.Builder()
                 .retryOnConnectionFailure(false)

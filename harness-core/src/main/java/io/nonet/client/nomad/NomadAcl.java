@@ -1,8 +1,8 @@
 package io.nonet.client.nomad;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.AclToken;
 import io.nonet.client.HttpApi;
+import io.nonet.client.internal.MayBeAbsent;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,15 +33,16 @@ public final class NomadAcl {
 
     /** A token of this name, if there is one. Needs a management token. */
     public Optional<AclToken> token(String name) {
-        return api.get("/v1/acl/tokens").send().listOf(JsonNode.class).stream()
-                .filter(token -> token.path("Name").asText().equals(name))
+        return api.get("/v1/acl/tokens").send().listOf(Listed.class).stream()
+                .filter(token -> token.name().equals(name))
                 .findFirst()
-                .map(token -> api.get(
-                                "/v1/acl/token/{accessor}",
-                                token.path("AccessorID").asText())
+                .map(token -> api.get("/v1/acl/token/{accessor}", token.accessorId())
                         .send()
                         .as(AclToken.class));
     }
+
+    /** A token as the list has it, without its secret. */
+    private record Listed(String accessorId, @MayBeAbsent String name) {}
 
     /** Deletes a token; its policy stays. */
     public void deleteToken(String accessorId) {

@@ -23,7 +23,6 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
@@ -143,11 +142,10 @@ public record ClusterDirectory(Path path) {
         write(authority(), authority.withKeyPem().getBytes(UTF_8));
     }
 
-    /** Empty if an earlier Nonet launched the cluster, which kept no key. */
+    /** Empty if the file is gone, or has another authority than the one that the cluster trusts. */
     public Optional<Authority> readAuthority() {
         try {
             String trusted = read().caCertificatePem();
-            // An earlier Nonet leaves this file when it renews or launches a cluster.
             return readIfPresent(authority()).map(Authority::new).filter(own -> trusted.contains(own.certificatePem()));
         } catch (PkiException e) {
             throw new EnvironmentUnusableException(
@@ -164,7 +162,7 @@ public record ClusterDirectory(Path path) {
         write(gossipKey(agent), key.getBytes(UTF_8));
     }
 
-    /** Empty if an earlier Nonet launched the cluster. */
+    /** Empty if the file is gone. */
     public Optional<String> readGossipKey(Agent agent) {
         return readIfPresent(gossipKey(agent)).map(String::strip);
     }
@@ -411,10 +409,6 @@ public record ClusterDirectory(Path path) {
      */
     public Topology current(Topology launched) {
         try {
-            if (Files.getLastModifiedTime(versions()).compareTo(certificatesWritten()) < 0) {
-                // Left by an earlier cluster: Nonet 0.1.0, which does not know this file, launched the current one.
-                return launched;
-            }
             Map<String, String> byAgent = JSON.readValue(Files.readAllBytes(versions()), new TypeReference<>() {});
             Topology current = launched;
             for (Map.Entry<String, String> versions : byAgent.entrySet()) {
@@ -436,10 +430,6 @@ public record ClusterDirectory(Path path) {
                     "Check who owns the file. nonet down still removes the cluster.",
                     e);
         }
-    }
-
-    private FileTime certificatesWritten() throws IOException {
-        return Files.exists(ca()) ? Files.getLastModifiedTime(ca()) : FileTime.fromMillis(0);
     }
 
     /** Writes the certificates of a new cluster; deletes the records of faults and upgrades of an earlier one. */
@@ -464,14 +454,6 @@ public record ClusterDirectory(Path path) {
     /** Replaces the certificates; keeps the records of faults and upgrades. */
     public void writeCertificates(Access access) {
         write(ca(), access.caCertificatePem().getBytes(UTF_8));
-        try {
-            if (Files.exists(versions())) {
-                // Otherwise they would seem to be those of an earlier cluster.
-                Files.setLastModifiedTime(versions(), certificatesWritten());
-            }
-        } catch (IOException e) {
-            throw EnvironmentUnusableException.unwritable("write " + versions(), e);
-        }
         write(key(), access.operator().privateKeyPem().getBytes(UTF_8));
         // Last: as long as the expired one is there, the next start renews all again.
         write(certificate(), access.operator().certificatePem().getBytes(UTF_8));

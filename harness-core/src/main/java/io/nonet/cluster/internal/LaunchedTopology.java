@@ -34,7 +34,7 @@ public final class LaunchedTopology {
         try {
             Saved saved = JSON.readValue(run.resolve(FILE).toFile(), Saved.class);
             return TopologyText.read(saved.name(), saved.topology(), List.of())
-                    .map(topology -> topology.withVersions(topology.versions()).toBuilder()
+                    .map(topology -> NamedVersions.pinned(topology).toBuilder()
                             .configuration(saved.configuration().toArray(ConfigurationFile[]::new))
                             .build());
         } catch (IOException e) {

@@ -127,7 +127,7 @@ public final class TopologyText {
                         .collect(Collectors.toSet()));
     }
 
-    /** A node of one role is written as the first release wrote it, so that release can still use and remove such a cluster. */
+    /** A node of one role needs only its name and that role. */
     private static void write(NodeSpec node, ObjectNode json) {
         json.put("name", node.name()).put("role", node.role().name());
         if (node.equals(new NodeSpec(node.name(), node.role()))) {

@@ -2,6 +2,7 @@ package io.nonet.cluster.internal;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nonet.support.internal.ShellWord;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

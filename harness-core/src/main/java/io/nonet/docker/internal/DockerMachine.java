@@ -28,7 +28,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -47,9 +46,7 @@ import org.apache.tools.tar.TarInputStream;
  * A machine that runs as a container.
  *
  * @param apis the ports of its agents
- * @param ports those that are published now on the engine's host, by the container's port. Those of a container that an earlier release has
- *     created change at each start
- * @param reserved its published ports while it is off; empty if it publishes none
+ * @param published the ports of the engine's host that lead to them, by the container's port; empty if it publishes none
  */
 record DockerMachine(
         Engine engine,
@@ -58,8 +55,7 @@ record DockerMachine(
         NodeSpec node,
         String address,
         List<Integer> apis,
-        AtomicReference<Map<Integer, Integer>> ports,
-        Optional<HostPorts> reserved)
+        Map<Integer, Integer> published)
         implements Machine, InContainer {
 
     /** Exists from a power cut until the container starts again, and keeps any process from opening a stream. */
@@ -123,7 +119,7 @@ record DockerMachine(
 
     @Override
     public boolean hasLastingPorts() {
-        return reserved.isPresent() && access.seesPublishedPorts();
+        return !published.isEmpty() && access.seesPublishedPorts();
     }
 
     @Override
@@ -143,11 +139,7 @@ record DockerMachine(
 
     private URI url(Port port) {
         int local = hasLastingPorts()
-                ? requireNonNull(ports.get())
-                        .getOrDefault(
-                                port.number(),
-                                reserved.flatMap(own -> own.find(node, port.number()))
-                                        .orElse(ClusterAccess.CLOSED_PORT))
+                ? published.getOrDefault(port.number(), ClusterAccess.CLOSED_PORT)
                 : access.port(node.name(), port.number());
         return URI.create("https://127.0.0.1:" + local);
     }
@@ -272,13 +264,8 @@ record DockerMachine(
     /** Whatever takes a machine down ends or stops its streams. Asking these is ten times cheaper than asking the engine. */
     @Override
     public boolean isUp() {
-        boolean keepsItsPorts = reserved.filter(HostPorts.NONE::equals).isEmpty();
         Duration limit = TO_ANSWER.plus(link().latency.roundTrip());
-        return (keepsItsPorts
-                        && link().current()
-                                .filter(streams -> streams.answer(limit))
-                                .isPresent())
-                || isUpByTheEngine();
+        return link().current().filter(streams -> streams.answer(limit)).isPresent() || isUpByTheEngine();
     }
 
     private boolean isUpByTheEngine() {
@@ -320,7 +307,6 @@ record DockerMachine(
         try {
             InspectContainerResponse container =
                     docker().inspectContainerCmd(id).exec();
-            ports.set(ports(container));
             access.saw(
                     id,
                     Boolean.TRUE.equals(container.getState().getRunning()),
@@ -349,7 +335,6 @@ record DockerMachine(
             Thread.currentThread().interrupt();
             throw new MachineException(node.name(), "interrupted while it was powered off", e);
         }
-        // Also updates the ports: the host may give them to another container now.
         if (hasRunningContainer()) {
             throw new MachineException(
                     node.name(),
@@ -389,7 +374,7 @@ record DockerMachine(
                 powerOff();
                 start(docker(), id, cluster(), address);
             }
-            // Updates the ports, in case the engine chooses them.
+            // So that the cluster's access learns that the container runs again.
             isUp();
         } catch (DockerException | EnvironmentUnusableException e) {
             throw new MachineException(

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicReference;
 import nonet.internal.com.github.dockerjava.api.model.Container;
 
 /** The clusters in one engine, as this process reaches them. Thread-safe. */
@@ -72,9 +71,9 @@ final class EngineClusters {
                             node,
                             addresses.of(node),
                             HostPorts.apis(topology, node),
-                            new AtomicReference<>(ports),
-                            Optional.of(reserved)
-                                    .filter(_ -> !container.getLabels().containsKey(Labels.UNPUBLISHED))));
+                            container.getLabels().containsKey(Labels.UNPUBLISHED)
+                                    ? Map.of()
+                                    : reserved.byPort(topology, node)));
                 }
             }
         }

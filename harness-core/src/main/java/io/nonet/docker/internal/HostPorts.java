@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -32,7 +33,7 @@ import nonet.internal.com.github.dockerjava.api.model.Network;
  * The ports of the host on which the nodes of a kept cluster are published. Nonet chooses them and keeps them in a label, because the engine would
  * choose others at each start of a container, and the user's application would go on calling the old ones.
  *
- * @param byTarget by the node and its own port, such as {@code consul-0:8501}; empty for a cluster of an earlier release
+ * @param byTarget by the node and its own port, such as {@code consul-0:8501}; empty if the engine is on another computer
  */
 record HostPorts(Map<String, Integer> byTarget) {
     static final HostPorts NONE = new HostPorts(Map.of());
@@ -58,9 +59,13 @@ record HostPorts(Map<String, Integer> byTarget) {
         return Components.apis(topology, node).stream().map(Port::number).toList();
     }
 
-    /** Empty if it is not published, or the engine chooses it. */
-    Optional<Integer> find(NodeSpec node, int port) {
-        return Optional.ofNullable(byTarget.get(target(node, port)));
+    /** The ports of the host that lead to a node, by the node's own. */
+    Map<Integer, Integer> byPort(Topology topology, NodeSpec node) {
+        Map<Integer, Integer> published = new TreeMap<>();
+        apis(topology, node)
+                .forEach(port -> Optional.ofNullable(byTarget.get(target(node, port)))
+                        .ifPresent(onHost -> published.put(port, onHost)));
+        return published;
     }
 
     private static String target(NodeSpec node, int port) {

@@ -1,9 +1,5 @@
 package io.nonet.docker.internal;
 
-import static java.util.stream.Collectors.groupingBy;
-import static java.util.stream.Collectors.mapping;
-import static java.util.stream.Collectors.toList;
-
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.internal.Machine;
@@ -93,14 +89,12 @@ public final class ImageStore {
      */
     public static String provide(
             HostImages host, HostImages.Image image, List<Machine> machines, Consumer<String> progress) {
-        // A node that was added to a cluster of an earlier release has another volume than the rest.
-        Map<StoreVolume, List<String>> users = machines.stream()
-                .collect(groupingBy(
-                        machine -> StoreVolume.mountedBy(machine)
-                                .orElseThrow(() ->
-                                        new MachineException(machine.node().name(), "has no image store")),
-                        mapping(machine -> ((InContainer) machine).id(), toList())));
-        users.forEach((volume, ids) -> provideFor(volume, host, image, ids, progress));
+        Machine first = machines.getFirst();
+        StoreVolume volume = StoreVolume.mountedBy(first)
+                .orElseThrow(() -> new MachineException(first.node().name(), "has no image store"));
+        List<String> ids =
+                machines.stream().map(machine -> ((InContainer) machine).id()).toList();
+        provideFor(volume, host, image, ids, progress);
         return folderOf(image) + "/image.tar";
     }
 

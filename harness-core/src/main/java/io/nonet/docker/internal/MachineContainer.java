@@ -137,8 +137,7 @@ record MachineContainer(
     }
 
     private List<ExposedPort> published() {
-        return HostPorts.apis(topology, node).stream()
-                .filter(port -> ports.find(node, port).isPresent())
+        return ports.byPort(topology, node).keySet().stream()
                 .map(ExposedPort::tcp)
                 .toList();
     }
@@ -146,12 +145,10 @@ record MachineContainer(
     private HostConfig host(List<String> withheld) {
         HostConfig host = rights(topology, node)
                 .withNetworkMode(topology.name())
-                .withPortBindings(published().stream()
+                .withPortBindings(ports.byPort(topology, node).entrySet().stream()
                         .map(port -> new PortBinding(
-                                Ports.Binding.bindIpAndPort(
-                                        "127.0.0.1",
-                                        ports.find(node, port.getPort()).orElseThrow()),
-                                port))
+                                Ports.Binding.bindIpAndPort("127.0.0.1", port.getValue()),
+                                ExposedPort.tcp(port.getKey())))
                         .toList())
                 .withSysctls(SYSCTLS)
                 .withTmpFs(SHARED_MEMORY)

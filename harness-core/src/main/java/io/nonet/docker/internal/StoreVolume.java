@@ -25,7 +25,7 @@ import nonet.internal.com.github.dockerjava.api.model.ContainerMount;
 
 /** The Docker volume in which the {@link ImageStore} keeps one project's unpacked images. */
 public record StoreVolume(String name) {
-    /** The beginning of all names. Earlier releases had one volume of just this name, which their clusters still use. */
+    /** The beginning of all names. Earlier releases had one volume of just this name, which is trimmed and removed like the others. */
     public static final String PREFIX = "nonet-image-store";
 
     /** The volume's mount point. It is equal in all containers, since links lead there. */
@@ -40,7 +40,7 @@ public record StoreVolume(String name) {
                 PREFIX + "-%016x".formatted(UUID.nameUUIDFromBytes(path).getLeastSignificantBits()));
     }
 
-    /** Empty for droplets, and for the clients of the first releases. */
+    /** Empty for a droplet. */
     public static Optional<StoreVolume> mountedBy(Machine machine) {
         if (!(machine instanceof InContainer own)) {
             return Optional.empty();

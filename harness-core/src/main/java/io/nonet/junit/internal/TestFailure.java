@@ -3,6 +3,7 @@ package io.nonet.junit.internal;
 import io.nonet.observe.Observation.TestEnded;
 import io.nonet.observe.Redaction;
 import io.nonet.observe.Verdict;
+import io.nonet.support.internal.MessageText;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Arrays;
@@ -91,7 +92,7 @@ public record TestFailure(String test, Class<?> testClass, Throwable thrown) {
                 .lines()
                 .filter(OF_THE_RUNNER.asMatchPredicate().negate())
                 .limit(MOST_LINES)
-                .map(line -> line.length() > LONGEST_LINE ? line.substring(0, LONGEST_LINE) + "…" : line)
+                .map(line -> MessageText.shortened(line, LONGEST_LINE))
                 .collect(Collectors.joining("\n"));
         return new TestEnded(test, isAborted(), location(), stackTrace);
     }

@@ -3,6 +3,7 @@ package io.nonet.scenarios.workload;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.observe.Redaction;
+import io.nonet.support.internal.MessageText;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -35,10 +36,7 @@ public record Answered(String target, long startNanos, Duration latency, String 
         if (!isFailure()) {
             return this;
         }
-        String line = redaction.apply(body).replaceAll("[\\s\\p{Cntrl}]+", " ").strip();
-        String start = line.codePointCount(0, line.length()) <= START_OF_BODY
-                ? line
-                : line.substring(0, line.offsetByCodePoints(0, START_OF_BODY)) + "…";
+        String start = MessageText.shortened(MessageText.oneLine(redaction.apply(body)), START_OF_BODY);
         return new Answered(target, startNanos, latency, start, error);
     }
 

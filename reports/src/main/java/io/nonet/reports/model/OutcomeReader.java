@@ -15,6 +15,7 @@ import io.nonet.observe.internal.RecordedCommand;
 import io.nonet.reports.model.ClusterOutcome.Event;
 import io.nonet.reports.model.ClusterOutcome.Kind;
 import io.nonet.reports.model.internal.Words;
+import io.nonet.support.internal.ShellWord;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -190,7 +191,7 @@ final class OutcomeReader {
         } else if (lines.isEmpty()) {
             end = ". Its output is not recorded" + (subject.equals("nonet exec") ? ", as with a terminal." : ".");
         }
-        String line = Words.shortened(TypedCommand.line(command.words()), MAX_COMMAND_LENGTH);
+        String line = Words.shortened(ShellWord.line(command.words()), MAX_COMMAND_LENGTH);
         long nanos = work.nanos(command.ended());
         events.add(new Event(
                 Kind.COMMAND_FAILED,

@@ -1,9 +1,7 @@
 package io.nonet.reports.model;
 
 import io.nonet.reports.model.internal.Words;
-import java.util.List;
 import java.util.OptionalInt;
-import java.util.stream.Collectors;
 
 /**
  * A command that the user has run on a cluster that {@code nonet up} left running, with its time and its exit code.
@@ -18,13 +16,6 @@ public record TypedCommand(long fromNanos, long toNanos, String line, OptionalIn
 
     public TypedCommand {
         line = Words.shortened(line, MAX_LENGTH);
-    }
-
-    /** Joins words to a command line for a POSIX shell, with quotes where needed. */
-    public static String line(List<String> words) {
-        return words.stream()
-                .map(word -> word.matches("[\\w./=:,@%+-]+") ? word : "'" + word.replace("'", "'\\''") + "'")
-                .collect(Collectors.joining(" "));
     }
 
     public boolean failed() {

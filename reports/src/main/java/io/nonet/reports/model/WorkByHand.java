@@ -16,6 +16,7 @@ import io.nonet.observe.TimedObservation;
 import io.nonet.observe.internal.KeptRun;
 import io.nonet.observe.internal.RecordedCommand;
 import io.nonet.reports.model.internal.Words;
+import io.nonet.support.internal.ShellWord;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -52,10 +53,7 @@ final class WorkByHand {
         for (RecordedCommand command : recorded) {
             long from = nanos(command.started());
             commands.add(new TypedCommand(
-                    from,
-                    Math.max(from, nanos(command.ended())),
-                    TypedCommand.line(command.words()),
-                    command.exitCode()));
+                    from, Math.max(from, nanos(command.ended())), ShellWord.line(command.words()), command.exitCode()));
         }
     }
 

@@ -10,7 +10,7 @@ import io.nonet.client.consul.ServiceInstance;
 import io.nonet.client.consul.ServiceRegistration;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.jobs.internal.running.AgentsView;
+import io.nonet.jobs.internal.discovery.AgentsView;
 import io.nonet.jobs.internal.steps.Nginx;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;

@@ -9,7 +9,7 @@ import io.nonet.client.consul.ServiceRegistration;
 import io.nonet.client.consul.SessionSpec;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.jobs.internal.running.Instances;
+import io.nonet.jobs.internal.discovery.ConsulDiscovery;
 import io.nonet.jobs.internal.steps.WorkloadSteps;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
@@ -52,7 +52,7 @@ record LostAgentScenario(RunningCluster cluster, Story story) implements Cluster
                                 cluster.consul(client).services().register(ServiceRegistration.of(SERVICE, 7000))));
         String session = step("take a lock from " + victim().name(), () -> lock(victim()));
 
-        try (var instances = Instances.follow(cluster.consul(), SERVICE, cluster.timeline())) {
+        try (var instances = ConsulDiscovery.follow(cluster.consul(), SERVICE, cluster.timeline())) {
             premise("Consul lists all instances", () -> awaitListed(instances, clients(), STARTED_WITHIN));
             long start = now();
             try (var kill = killAgent()) {
@@ -86,7 +86,7 @@ record LostAgentScenario(RunningCluster cluster, Story story) implements Cluster
         try (var workload = WorkloadSteps.begin(cluster, cluster.machines(), story)) {
             RunningJob web = workload.run("web", clients().size());
             Set<String> allocations = web.runningIds();
-            try (var instances = Instances.follow(cluster.consul(), web.id(), cluster.timeline());
+            try (var instances = ConsulDiscovery.follow(cluster.consul(), web.id(), cluster.timeline());
                     var traffic = workload.askFor(web.id())) {
                 premise("Consul lists all instances", () -> awaitListed(instances, clients(), STARTED_WITHIN));
                 long start = now();
@@ -118,7 +118,7 @@ record LostAgentScenario(RunningCluster cluster, Story story) implements Cluster
         return inject("kill the Consul agent of " + node, new ProcessFault(node, Service.CONSUL, Action.KILL));
     }
 
-    private void awaitDropped(Injection kill, Instances instances) {
+    private void awaitDropped(Injection kill, ConsulDiscovery instances) {
         premise("the killed agent no longer answers", kill::awaitEffect);
         step(
                 "wait until Consul lists the other instances only",
@@ -126,12 +126,12 @@ record LostAgentScenario(RunningCluster cluster, Story story) implements Cluster
                         instances, without(victim(), clients()), failureSeen().twice()));
     }
 
-    private void startAgain(Injection kill, Instances instances) {
+    private void startAgain(Injection kill, ConsulDiscovery instances) {
         step("start the agent again", kill::heal);
         step("wait until Consul lists all instances again", () -> awaitListed(instances, clients(), BACK.twice()));
     }
 
-    private void checkOthersStayedListed(Instances instances, long since) {
+    private void checkOthersStayedListed(ConsulDiscovery instances, long since) {
         check(
                 "Consul listed the other instances all the time",
                 () -> assertThat(instances.fewestSince(since))
@@ -148,9 +148,9 @@ record LostAgentScenario(RunningCluster cluster, Story story) implements Cluster
         return session;
     }
 
-    private void awaitListed(Instances instances, List<NodeSpec> nodes, Duration limit) {
+    private void awaitListed(ConsulDiscovery instances, List<NodeSpec> nodes, Duration limit) {
         await("the instances that Consul lists", limit)
-                .untilAsserted(() -> assertThat(instances.now())
+                .untilAsserted(() -> assertThat(instances.listed())
                         .extracting(found -> found.node().name())
                         .containsExactlyInAnyOrderElementsOf(names(nodes)));
     }

@@ -10,7 +10,7 @@ import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.TimingError;
 import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.jobs.internal.running.Instances;
+import io.nonet.jobs.internal.discovery.ConsulDiscovery;
 import io.nonet.jobs.internal.steps.LongRequests;
 import io.nonet.jobs.internal.steps.LongRequests.Ended;
 import io.nonet.jobs.internal.steps.Task;
@@ -97,9 +97,9 @@ public final class DrainWatch implements ClusterStory {
                     "instances of the service run on " + each.node().name(),
                     () -> assertThat(workload.servicesOn(each.node())).hasSize(2));
         }
-        try (var instances = Instances.followAtAgents(cluster, "web", new LateServiceChecks());
+        try (var instances = ConsulDiscovery.followAtAgents(cluster, "web", new LateServiceChecks());
                 var traffic = workload.askFor("web");
-                var slowRequests = startSlowRequests(instances.now().stream()
+                var slowRequests = startSlowRequests(instances.listed().stream()
                         .filter(instance -> drained().contains(instance.node().name()))
                         .toList())) {
             List<Allocation> stopped = drains.stream()

@@ -6,7 +6,7 @@ import io.nonet.chaos.MachineFault;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.running.RunningCluster;
-import io.nonet.jobs.internal.running.AgentsView;
+import io.nonet.jobs.internal.discovery.AgentsView;
 import io.nonet.jobs.internal.steps.MachineProcess;
 import io.nonet.jobs.internal.steps.WorkloadSteps;
 import io.nonet.junit.NonetTest;

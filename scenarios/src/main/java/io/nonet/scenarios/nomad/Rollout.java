@@ -7,8 +7,8 @@ import io.nonet.client.nomad.Deployment;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Machines;
-import io.nonet.jobs.internal.running.AgentsView;
-import io.nonet.jobs.internal.running.Instances;
+import io.nonet.jobs.internal.discovery.AgentsView;
+import io.nonet.jobs.internal.discovery.ConsulDiscovery;
 import io.nonet.jobs.internal.running.JobWaits;
 import io.nonet.jobs.internal.steps.WorkloadSteps;
 import io.nonet.junit.Story;
@@ -62,7 +62,7 @@ record Rollout(Cluster cluster, Story story, RunningJob web, ServiceTraffic traf
                     workload.run("web", job -> job.with(json -> setUp.accept(json.withObject("/Update"))), COUNT);
             // Nomad reverts to the last version whose deployment was successful.
             awaitStatus(story, web, 0, "successful", UPDATE_TIMEOUT);
-            try (var instances = Instances.followAtAgents(cluster, "web", new LateServiceChecks());
+            try (var instances = ConsulDiscovery.followAtAgents(cluster, "web", new LateServiceChecks());
                     var traffic = workload.askFor("web")) {
                 long start = workload.now();
                 rollOut.accept(web, new Rollout(cluster, story, web, traffic));

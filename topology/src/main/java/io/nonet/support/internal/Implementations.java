@@ -1,5 +1,6 @@
 package io.nonet.support.internal;
 
+import java.util.Optional;
 import java.util.ServiceLoader;
 
 /**
@@ -16,9 +17,13 @@ public final class Implementations {
      * @throws IllegalStateException if it is not on the class path
      */
     public static <T> T of(Class<T> service, String artifact) {
-        return ServiceLoader.load(service, service.getClassLoader())
-                .findFirst()
+        return find(service)
                 .orElseThrow(() -> new IllegalStateException("This needs the artifact io.nonet:" + artifact
                         + ", which is not on the class path. Add it to your dependencies."));
+    }
+
+    /** Like {@link #of}, for an interface that the caller can do without; empty if no artifact on the class path implements it. */
+    public static <T> Optional<T> find(Class<T> service) {
+        return ServiceLoader.load(service, service.getClassLoader()).findFirst();
     }
 }

@@ -130,8 +130,7 @@ record Probe(Link link, Method method, int size) {
 
     private Result fromHost(Cluster cluster, Machines machines, Duration limit) {
         Machine machine = machines.of(link.to());
-        // Also updates its ports, which change in a cluster of an earlier release if another process restarts the
-        // machine.
+        // Another process may have stopped or started the machine, and the way to it has to know.
         machine.isUp();
         // The way to a distant machine is no part of the link.
         Duration way = machine.roundTrip();

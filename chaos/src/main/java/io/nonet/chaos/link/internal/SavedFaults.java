@@ -3,7 +3,7 @@ package io.nonet.chaos.link.internal;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.internal.Machine;
-import io.nonet.cluster.internal.ShellWord;
+import io.nonet.support.internal.ShellWord;
 import io.nonet.topology.Port;
 import io.nonet.topology.config.internal.MachineFile;
 import io.nonet.topology.internal.Links;

@@ -7,34 +7,56 @@ import io.nonet.client.consul.ConsulClient;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Gateways;
-import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.internal.OwnServices;
-import io.nonet.cluster.internal.TimeoutRetry;
-import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.internal.running.AgentSystems;
-import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Agent;
 import io.nonet.topology.Port;
 import java.net.URLEncoder;
-import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.function.BiFunction;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The services of a cluster's jobs, in Consul and in all of Nomad's namespaces. Asks any server that answers. */
-public record ServiceCatalog(Cluster cluster, Machines machines, AgentSystems systems) {
+public record ServiceCatalog(Cluster cluster, AgentSystems systems) {
     private static final String SIDECAR = "-sidecar-proxy";
-    private static final Duration TO_ANSWER = Duration.ofSeconds(3);
 
     /** The names of those that have an instance, in order. */
     public List<String> names() {
-        return Stream.concat(
-                        inConsul().stream().filter(name -> !name.endsWith(SIDECAR)),
-                        inNomad().values().stream().flatMap(List::stream))
+        return cluster.topology().agents().stream()
+                .flatMap(agent -> ofJobs(agent).stream())
+                .map(ListedService::name)
                 .distinct()
                 .sorted()
                 .toList();
+    }
+
+    /** All services that one of the two systems lists; none if the cluster does not run it. Needs no leader. */
+    public List<ListedService> listedIn(Agent agent) {
+        if (!cluster.topology().agents().contains(agent)) {
+            return List.of();
+        }
+        return agent == Agent.CONSUL
+                ? consul(client -> client.catalog().services()).keySet().stream()
+                        .map(name -> new ListedService(name, Optional.empty()))
+                        .toList()
+                : nomad(client -> client.inNamespace("*").services().names()).entrySet().stream()
+                        .flatMap(names -> names.getValue().stream()
+                                .map(name -> new ListedService(name, Optional.of(names.getKey()))))
+                        .toList();
+    }
+
+    /** Those that are neither sidecars nor the cluster's own. */
+    public List<ListedService> ofJobs(Agent agent) {
+        return listedIn(agent).stream()
+                .filter(service -> agent == Agent.NOMAD
+                        || !(isOwn(service.name()) || service.name().endsWith(SIDECAR)))
+                .toList();
+    }
+
+    /** The cluster's own services are reached through links, and so have the faults of nodes. */
+    private boolean isOwn(String name) {
+        return OwnServices.NAMES.contains(name) || (cluster.topology().vault() && name.equals("vault"));
     }
 
     /** {@code ADDRESS:PORT} of each instance of a service, and of its sidecars. */
@@ -88,47 +110,31 @@ public record ServiceCatalog(Cluster cluster, Machines machines, AgentSystems sy
     }
 
     private Stream<String> namesInConsul(String service) {
-        return inConsul().stream().filter(List.of(service, service + SIDECAR)::contains);
+        return listedIn(Agent.CONSUL).stream()
+                .map(ListedService::name)
+                .filter(name -> !isOwn(name))
+                .filter(List.of(service, service + SIDECAR)::contains);
     }
 
     private Stream<String> namespaces(String service) {
-        return inNomad().entrySet().stream()
-                .filter(names -> names.getValue().contains(service))
-                .map(Map.Entry::getKey);
-    }
-
-    /** The cluster's own are reached through links, and so have the faults of nodes. */
-    private List<String> inConsul() {
-        return !cluster.topology().hasConsul()
-                ? List.of()
-                : consul(client -> client.catalog().services()).keySet().stream()
-                        .filter(name -> !OwnServices.NAMES.contains(name)
-                                && !(cluster.topology().vault() && name.equals("vault")))
-                        .toList();
-    }
-
-    private Map<String, List<String>> inNomad() {
-        return cluster.topology().hasNomad()
-                ? nomad(client -> client.inNamespace("*").services().names())
-                : Map.of();
+        return listedIn(Agent.NOMAD).stream()
+                .filter(listed -> listed.name().equals(service))
+                .flatMap(listed -> listed.namespace().stream());
     }
 
     private <T> T consul(Function<ConsulClient, T> call) {
-        return first(
-                systems.consul(),
-                (server, limit) ->
-                        call.apply(cluster.consul(server).withCallTimeout(limit).with(Consistency.STALE)));
+        return systems.consul()
+                .askAnyServer(
+                        false,
+                        (server, limit) -> call.apply(
+                                cluster.consul(server).withCallTimeout(limit).with(Consistency.STALE)));
     }
 
     private <T> T nomad(Function<NomadClient, T> call) {
-        return first(
-                systems.nomad(),
-                (server, limit) ->
-                        call.apply(cluster.nomad(server).withCallTimeout(limit).stale()));
-    }
-
-    private <T> T first(AgentSystem system, BiFunction<NodeSpec, Duration, T> call) {
-        Duration limit = machines.all().get(0).hostSpeed().stretch(TO_ANSWER);
-        return TimeoutRetry.firstOf(system.servers(), limit, call, server -> !system.answers(server));
+        return systems.nomad()
+                .askAnyServer(
+                        false,
+                        (server, limit) -> call.apply(
+                                cluster.nomad(server).withCallTimeout(limit).stale()));
     }
 }

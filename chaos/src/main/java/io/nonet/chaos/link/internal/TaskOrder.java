@@ -110,7 +110,7 @@ public final class TaskOrder {
             call.set("from", sides.computeIfAbsent(way.from(), name -> side(cluster, machines, systems, name)));
             call.set("to", sides.computeIfAbsent(way.to(), name -> side(cluster, machines, systems, name)));
             if (!way.from().contains(":")) {
-                ServiceCatalog catalog = new ServiceCatalog(cluster, machines, systems);
+                ServiceCatalog catalog = new ServiceCatalog(cluster, systems);
                 String service = way.to().substring(ServiceFault.SERVICE.length());
                 List<String> instances = catalog.instances(service);
                 List<String> exposed = catalog.exposed(service);
@@ -143,7 +143,7 @@ public final class TaskOrder {
     private static ObjectNode side(Cluster cluster, Machines machines, AgentSystems systems, String name) {
         ObjectNode side = Json.object();
         if (name.startsWith(ServiceFault.SERVICE)) {
-            ServiceCatalog catalog = new ServiceCatalog(cluster, machines, systems);
+            ServiceCatalog catalog = new ServiceCatalog(cluster, systems);
             String service = name.substring(ServiceFault.SERVICE.length());
             catalog.urls(service).forEach(side.putArray("urls")::add);
             if (side.path("urls").isEmpty()) {

@@ -107,7 +107,7 @@ record ServiceFaultsIT(RunningCluster cluster) {
     @Test
     void aCutHitsAConnectionThatWasOpenBefore() {
         start();
-        String db = new ServiceCatalog(cluster, cluster.machines(), cluster.systems())
+        String db = new ServiceCatalog(cluster, cluster.systems())
                 .instances("shop-db")
                 .get(0)
                 .replace(':', '/');
@@ -180,7 +180,7 @@ record ServiceFaultsIT(RunningCluster cluster) {
 
     /** Of each instance, to each client. */
     private List<String> answers(String service) {
-        return new ServiceCatalog(cluster, cluster.machines(), cluster.systems())
+        return new ServiceCatalog(cluster, cluster.systems())
                 .instances(service).stream()
                         .flatMap(instance -> onClients("curl -s -m 5 " + instance).stream())
                         .toList();

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.nonet.client.internal.Json;
+import io.nonet.support.internal.MessageText;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,8 +99,7 @@ public interface Exchange {
         }
 
         private static String oneLine(String text) {
-            String line = text.replaceAll("[\\s\\p{Cntrl}]+", " ").strip();
-            return line.length() <= LONGEST_REASON ? line : line.substring(0, LONGEST_REASON) + "…";
+            return MessageText.shortened(MessageText.oneLine(text), LONGEST_REASON);
         }
     }
 }

@@ -37,7 +37,7 @@ public final class OperatorKey {
     }
 
     /**
-     * Reads a key that {@link #write} wrote. Clusters of earlier versions have RSA keys.
+     * Reads a key that {@link #write} wrote.
      *
      * @throws EnvironmentUnusableException if the file is missing, or contains no key
      */

@@ -2,9 +2,9 @@ package io.nonet.digitalocean.internal.ssh;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.nonet.cluster.internal.ShellWord;
 import io.nonet.digitalocean.internal.ssh.SshAccess.SshAddress;
 import io.nonet.stream.internal.Transport;
+import io.nonet.support.internal.ShellWord;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.SocketTimeoutException;

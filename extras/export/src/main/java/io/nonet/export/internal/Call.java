@@ -1,9 +1,10 @@
 package io.nonet.export.internal;
 
-import io.nonet.cli.internal.command.HumanText;
 import io.nonet.observe.Observation.CommandCalled;
 import io.nonet.observe.Observation.CommandCalled.Argument;
 import io.nonet.observe.Observation.CommandCalled.Invocation;
+import io.nonet.support.internal.MessageText;
+import io.nonet.support.internal.ShellWord;
 import io.nonet.support.internal.VisibleText;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -144,7 +145,6 @@ record Call(CommandCalled data) {
 
     /** On one line, and shortened, for people. */
     static String describe(List<String> words) {
-        String line = VisibleText.of(HumanText.commandLine(words));
-        return line.length() <= 120 ? line : line.substring(0, 117) + "...";
+        return MessageText.shortened(VisibleText.of(ShellWord.line(words)), 120);
     }
 }

@@ -6,6 +6,7 @@ import io.nonet.observe.Observation.CommandCalled.Argument;
 import io.nonet.observe.Observation.CommandCalled.Invocation;
 import io.nonet.operator.Operator;
 import io.nonet.operator.internal.NodeWords;
+import io.nonet.support.internal.Implementations;
 import io.nonet.topology.Topology;
 import java.lang.reflect.Proxy;
 import java.lang.reflect.RecordComponent;
@@ -13,7 +14,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.ServiceLoader;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
@@ -31,9 +31,7 @@ public final class Calls {
      * @return empty if it is no call of an {@link Operator}, or if the words are wrong
      */
     public static Optional<CommandCalled> of(List<String> words, Topology topology) {
-        ParserSource parsers = ServiceLoader.load(ParserSource.class, Calls.class.getClassLoader())
-                .findFirst()
-                .orElseThrow();
+        ParserSource parsers = Implementations.find(ParserSource.class).orElseThrow();
         try {
             return parse(parsers.of(words.get(0)), words, topology);
         } catch (RuntimeException e) {

@@ -3,6 +3,7 @@ package io.nonet.export.internal;
 import io.nonet.cli.internal.host.InputFile.WrongFileException;
 import io.nonet.cli.internal.record.Export;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.NamedVersions;
 import io.nonet.junit.NonetExtension;
 import io.nonet.junit.NonetTest;
 import io.nonet.operator.Operator;
@@ -153,8 +154,8 @@ final class JunitReplay {
             for (Agent agent : wanted.agents()) {
                 described = described.withVersion(agent, wanted.versions().of(agent));
             }
-            return TopologyFile.write(described.withVersions(described.versions()))
-                    .equals(TopologyFile.write(wanted.withVersions(wanted.versions())));
+            return TopologyFile.write(NamedVersions.pinned(described))
+                    .equals(TopologyFile.write(NamedVersions.pinned(wanted)));
         } catch (TopologyException e) {
             return false;
         }

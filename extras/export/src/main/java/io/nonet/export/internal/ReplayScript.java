@@ -1,11 +1,11 @@
 package io.nonet.export.internal;
 
 import io.nonet.cli.internal.record.Export;
-import io.nonet.cluster.internal.ShellWord;
 import io.nonet.export.internal.Pacing.Moment;
 import io.nonet.export.internal.Pacing.Pause;
 import io.nonet.export.internal.Replay.Step;
 import io.nonet.support.internal.Resources;
+import io.nonet.support.internal.ShellWord;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.file.TopologyFile;
 import java.time.Instant;

@@ -177,7 +177,7 @@ public final class CertificateRenewal {
         return directory
                 .readAuthority()
                 .orElseThrow(() -> new EnvironmentUnusableException(
-                        "Cluster " + cluster.name() + " has no key of its CA: the Nonet that launched it kept none.",
+                        "Cluster " + cluster.name() + " has no key of its CA in " + directory.path() + ".",
                         "Give it a new CA with nonet rotate ca --name " + cluster.name() + ", or launch it again."));
     }
 

@@ -103,9 +103,7 @@ public final class GossipRotation {
     /** Lets them send with it. It also goes into their configuration, which counts if one loses its data. */
     public void use() {
         change("use", "NEW_KEY", keyring -> keyring.use(key));
-        if (cluster.directory().readGossipKey(system.agent()).isPresent()) {
-            cluster.directory().writeGossipKey(system.agent(), key);
-        }
+        cluster.directory().writeGossipKey(system.agent(), key);
         String path = system.agent() == Agent.CONSUL ? NodeFiles.CONSUL : NodeFiles.NOMAD;
         procedure.step(
                 "set encrypt to NEW_KEY in " + path + " of each member",

@@ -8,6 +8,7 @@ import io.nonet.cluster.internal.operation.OperationCall;
 import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.cluster.internal.snapshot.ClusterSnapshots;
+import io.nonet.support.internal.MessageText;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.TopologyException;
@@ -98,13 +99,13 @@ record Maintenance(OperationCall call) {
     void rotateCertificates(Optional<Duration> lifetime, CertificateRotation.Nomad how, List<String> words) {
         lifetime.filter(time -> time.compareTo(SHORTEST_LIFETIME) < 0).ifPresent(time -> {
             throw new TopologyException(
-                    "--lifetime", "at least 10s, in which the agents can load it", Words.duration(time));
+                    "--lifetime", "at least 10s, in which the agents can load it", MessageText.duration(time));
         });
         call.change(() -> {
             List<NodeSpec> nodes = call.nodesOrAll(words);
             CertificateRenewal.on(cluster()).renew(nodes, lifetime, how);
             result("New certificates"
-                    + lifetime.map(time -> " for " + Words.duration(time)).orElse("") + ": " + Words.names(nodes)
+                    + lifetime.map(time -> " for " + MessageText.duration(time)).orElse("") + ": " + Words.names(nodes)
                     + ".");
         });
     }

@@ -10,6 +10,7 @@ import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.NodeProvisioner;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.UnfinishedOperation;
+import io.nonet.cluster.internal.Words;
 import io.nonet.cluster.internal.evidence.AgentLogs;
 import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.internal.running.ConsulControl;
@@ -235,7 +236,7 @@ final class NodeChanger implements NodeChanges {
         cluster.clients().askServersOtherThan(nodes.get(0));
         // A start without the agents ends all tasks and their mounts.
         procedure.step(
-                "restart " + names(nodes) + " without agents",
+                "restart " + Words.names(nodes) + " without agents",
                 () -> Parallel.forEach(machines, machine -> {
                     machine.write(agentsOf(machine.node())
                             .map(agent ->
@@ -257,7 +258,7 @@ final class NodeChanger implements NodeChanges {
                             + " -delete");
         }
         procedure.repair(
-                "make the servers forget the old ids of " + names(nodes),
+                "make the servers forget the old ids of " + Words.names(nodes),
                 () -> nodes.forEach(node -> new NodeRemoval(cluster, node).forget(true)));
         Parallel.forEach(
                 machines,
@@ -332,7 +333,7 @@ final class NodeChanger implements NodeChanges {
 
     private void awaitAgents(List<NodeSpec> nodes) {
         procedure.awaitNone(
-                "the agents of " + names(nodes) + " answer",
+                "the agents of " + Words.names(nodes) + " answer",
                 () -> nodes.stream()
                         .flatMap(node -> agentsOf(node)
                                 .filter(agent -> !cluster.systems().get(agent).answers(node))
@@ -385,7 +386,7 @@ final class NodeChanger implements NodeChanges {
         for (AgentSystem system : cluster.systems().all()) {
             if (nodes.containsAll(system.servers())) {
                 String title = system.agent().title();
-                throw new TopologyException(names(system.servers()), "another " + title + " server", "none")
+                throw new TopologyException(Words.names(system.servers()), "another " + title + " server", "none")
                         .saying(title + " has no other server, so all its data would be lost. " + remedy);
             }
         }
@@ -416,9 +417,5 @@ final class NodeChanger implements NodeChanges {
 
     private static Stream<Agent> agentsOf(NodeSpec node) {
         return Stream.of(Agent.values()).filter(node::runs);
-    }
-
-    private static String names(List<NodeSpec> nodes) {
-        return nodes.stream().map(NodeSpec::name).collect(Collectors.joining(", "));
     }
 }

@@ -57,9 +57,9 @@ final class Rewiring {
                     cluster.directory()
                             .readGossipKey(agent)
                             .orElseThrow(() -> new EnvironmentUnusableException(
-                                    "The Nonet that launched cluster " + cluster.name()
-                                            + " kept no key of its CA or its gossip, which new machines need.",
-                                    "Launch it again. nonet node wipe works without them.")));
+                                    "Cluster " + cluster.name() + " has no key of " + agent.title() + "'s gossip in "
+                                            + cluster.directory().path() + ", which new machines need.",
+                                    "Launch it again. nonet node wipe works without the key.")));
         }
         this.authority = CertificateRenewal.authority(cluster, cluster.directory());
         this.before = cluster.topology();

@@ -111,11 +111,7 @@ final class StateReader {
     /** Empty if the server does not respond. */
     private static Optional<String> leaderOf(AgentSystem system, NodeSpec server) {
         try {
-            return Optional.of(system.leader(server, system.shortLimit(server))
-                    .map(address -> system.serverAt(address).map(NodeSpec::name).orElse(address))
-                    .orElse("none"));
-        } catch (ApiException e) {
-            return Optional.of("none");
+            return system.leaderSeenBy(server, system.shortLimit(server)).named();
         } catch (EnvironmentUnusableException e) {
             // The server was not even asked.
             throw e;

@@ -7,6 +7,7 @@ import io.nonet.client.nomad.TaskState;
 import io.nonet.cluster.internal.OwnServices;
 import io.nonet.cluster.internal.evidence.ClusterState.Scoped;
 import io.nonet.observe.Redaction;
+import io.nonet.support.internal.MessageText;
 import io.nonet.support.internal.VisibleText;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -90,12 +91,7 @@ final class StateSummary {
     /** Secrets go first, since a shortened one is no longer found. */
     private String oneLine(String text) {
         String line = VisibleText.of(redaction.apply(text).strip().replaceAll("\\s+", " "));
-        if (line.codePointCount(0, line.length()) <= LONGEST_LINE) {
-            return line;
-        }
-        // Go's errors end with their cause.
-        return line.substring(0, line.offsetByCodePoints(0, LONGEST_LINE * 2 / 3)) + " … "
-                + line.substring(line.offsetByCodePoints(line.length(), -LONGEST_LINE / 3));
+        return MessageText.withoutMiddle(line, LONGEST_LINE * 2 / 3, LONGEST_LINE / 3);
     }
 
     private List<String> clients() {

@@ -144,11 +144,16 @@ public record TaskLogs(List<Log> all, List<String> gaps) {
         ByteArrayOutputStream joined = new ByteArrayOutputStream();
         parts.forEach(part -> joined.writeBytes(Base64.getDecoder().decode(part.base64())));
         boolean isCut = parts.get(0).number() > 0 || joined.size() >= MOST_BYTES;
-        String plain = COLOUR.matcher(end(joined.toByteArray())).replaceAll("");
+        String plain = withoutColours(end(joined.toByteArray()));
         // Escapes and marks make it longer again.
         byte[] visible = VisibleText.ofLines(isCut ? redaction.applyToEnd(plain) : redaction.apply(plain))
                 .getBytes(UTF_8);
         return (isCut || visible.length > MOST_BYTES ? CUT : "") + end(visible);
+    }
+
+    /** Removes the escape sequences with which programs colour their output. */
+    public static String withoutColours(String text) {
+        return COLOUR.matcher(text).replaceAll("");
     }
 
     /** The last {@link #MOST_BYTES}, from the start of a character on. */

@@ -4,7 +4,7 @@ import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Lease;
 import io.nonet.cluster.internal.ShutdownHook;
-import io.nonet.cluster.internal.Words;
+import io.nonet.support.internal.MessageText;
 import io.nonet.topology.Topology;
 import io.nonet.topology.internal.Addresses;
 import java.util.concurrent.locks.Lock;
@@ -143,8 +143,8 @@ final class LaunchGuard implements AutoCloseable {
                         .cost(name, clusters.clock().instant())
                         .map(dollars -> ". It has cost about $" + dollars + ".")
                         .orElse("");
-                return "removed cluster " + name + " (" + Words.count(destroy(name), "resource") + "); nothing is left"
-                        + cost;
+                return "removed cluster " + name + " (" + MessageText.count(destroy(name), "resource")
+                        + "); nothing is left" + cost;
             } catch (RuntimeException e) {
                 if (!clusters.isShared() || attempt >= ATTEMPTS_ON_DOCKER) {
                     return e.getMessage() + "\nSome of it is left; remove it with nonet down --name " + name;

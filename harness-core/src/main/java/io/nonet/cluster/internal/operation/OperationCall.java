@@ -2,12 +2,12 @@ package io.nonet.cluster.internal.operation;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nonet.cluster.internal.Words;
 import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Observation.StepStage;
 import io.nonet.observe.ObservationListener;
 import io.nonet.observe.internal.Repair;
+import io.nonet.support.internal.MessageText;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.TopologyException;
 import java.time.Duration;
@@ -59,7 +59,7 @@ public interface OperationCall {
      * @param took empty if Nonet had to help
      */
     static String readyAgain(Optional<Duration> took) {
-        return "ready again after " + took.map(Words::seconds).orElse("help by Nonet");
+        return "ready again after " + took.map(MessageText::seconds).orElse("help by Nonet");
     }
 
     /** All if there are no words. */

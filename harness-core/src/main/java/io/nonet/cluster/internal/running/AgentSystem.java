@@ -1,5 +1,7 @@
 package io.nonet.cluster.internal.running;
 
+import static java.util.Objects.requireNonNull;
+
 import io.nonet.client.ApiException;
 import io.nonet.client.AutopilotHealth;
 import io.nonet.client.ClientException;
@@ -33,6 +35,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import org.awaitility.core.ConditionTimeoutException;
@@ -44,6 +48,9 @@ import org.awaitility.core.ConditionTimeoutException;
  * <p>Example: {@code cluster.consulSystem().majorityLeader()}.
  */
 public class AgentSystem {
+    /** The server that has answered {@link #askAnyServer} last. */
+    private final AtomicReference<Optional<NodeSpec>> answeredLast = new AtomicReference<>(Optional.empty());
+
     /** The time limit for other API calls. */
     private static final Duration CALL_LIMIT = Duration.ofSeconds(10);
 
@@ -158,12 +165,34 @@ public class AgentSystem {
         if (answers(node, () -> outages.isExplained(node, service()))) {
             return true;
         }
-        // If another process has restarted the machine, this finds its new ports for the next call.
+        // Another process may have stopped or started the machine, and the way to it has to know by the next call.
         machines.find(node).ifPresent(Machine::isUp);
         return false;
     }
 
-    /** Asks once, and does not look for new ports: for a wait on a machine that has just been started. */
+    /**
+     * Asks one server after the other until one answers, first the one that has answered last. If none does, it throws the last failure.
+     *
+     * @param needsLeader whether a server keeps the question waiting while it has no leader, so that more time would not help
+     * @param question gets a server and a time limit; must be safe to repeat
+     */
+    public <T> T askAnyServer(boolean needsLeader, BiFunction<NodeSpec, Duration, T> question) {
+        Optional<NodeSpec> last = requireNonNull(answeredLast.getAndSet(Optional.empty()));
+        List<NodeSpec> inOrder = servers().stream()
+                .sorted(Comparator.comparing(server -> !last.equals(Optional.of(server))))
+                .toList();
+        return TimeoutRetry.firstOf(
+                inOrder,
+                shortLimit(),
+                (server, limit) -> {
+                    T answer = question.apply(server, limit);
+                    answeredLast.set(Optional.of(server));
+                    return answer;
+                },
+                server -> needsLeader || !answers(server));
+    }
+
+    /** Asks only once. It is for a wait on a machine that has just been started. */
     public boolean answersAtKnownAddress(NodeSpec node) {
         return answers(node, () -> true);
     }
@@ -343,19 +372,26 @@ public class AgentSystem {
                         && servers().stream().anyMatch(server -> outages.isExplained(node.name(), server, service())));
     }
 
-    /** @param words the leader's name according to a node; if there is none, the reason */
-    private record SeenLeader(String words, boolean isTimeout) {}
+    /**
+     * What one agent says of the leader.
+     *
+     * @param named the leader's name, or {@code none}; empty if the agent has not answered
+     * @param words that name, or else the agent's error
+     */
+    public record SeenLeader(Optional<String> named, String words, boolean isTimeout) {}
 
-    private SeenLeader leaderSeenBy(NodeSpec node, Duration limit) {
+    /** Asks an agent once who leads. */
+    public SeenLeader leaderSeenBy(NodeSpec node, Duration limit) {
         try {
             String name = leader(node, limit)
                     .map(address -> serverAt(address).map(NodeSpec::name).orElse(address))
                     .orElse("none");
-            return new SeenLeader(name, false);
+            return new SeenLeader(Optional.of(name), name, false);
         } catch (ApiException e) {
-            return new SeenLeader("error " + e.status() + " (" + e.body().strip() + ")", false);
+            return new SeenLeader(
+                    Optional.of("none"), "error " + e.status() + " (" + e.body().strip() + ")", false);
         } catch (ClientException | MachineException e) {
-            return new SeenLeader("no answer (" + e.getMessage() + ")", TimeoutRetry.isTimeout(e));
+            return new SeenLeader(Optional.empty(), "no answer (" + e.getMessage() + ")", TimeoutRetry.isTimeout(e));
         }
     }
 

@@ -7,6 +7,7 @@ import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.NamedNode;
 import io.nonet.cluster.internal.ServerOrder;
+import io.nonet.cluster.internal.Words;
 import io.nonet.observe.Observation;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
@@ -20,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /**
  * Resolves a list of {@linkplain Cluster#nodes node selectors}, such as {@code consul-0} or {@code leader:consul}, to nodes. All selectors
@@ -68,7 +68,7 @@ public final class NodeResolver {
         }
         procedure.step(
                 "resolve " + word + " to "
-                        + names(meant.stream().map(NamedNode::node).toList()),
+                        + Words.names(meant.stream().map(NamedNode::node).toList()),
                 () -> {
                     chosen.addAll(meant);
                     cluster.timeline()
@@ -104,7 +104,7 @@ public final class NodeResolver {
         }
         throw new TopologyException(
                 "node of cluster " + cluster.name(),
-                "one of " + names(topology.nodes())
+                "one of " + Words.names(topology.nodes())
                         + "; or a role, all, datacenter:NAME, or leader:, follower: or followers: with consul or nomad",
                 "\"" + word + "\"");
     }
@@ -117,7 +117,7 @@ public final class NodeResolver {
                     e,
                     "Name a server (%s), or all with %s. To see why none leads: nonet status --name %s."
                             .formatted(
-                                    names(topology.nodes(agent.servers())),
+                                    Words.names(topology.nodes(agent.servers())),
                                     agent.servers().label(),
                                     cluster.name()));
         }
@@ -145,16 +145,12 @@ public final class NodeResolver {
     private EnvironmentUnusableException noFollower(Agent agent, String none) {
         return new EnvironmentUnusableException(
                 leader(agent).name() + " leads " + agent.title() + ", and " + none + " follows it.",
-                "Name a server: " + names(topology.nodes(agent.servers())) + ".");
+                "Name a server: " + Words.names(topology.nodes(agent.servers())) + ".");
     }
 
     private static List<NamedNode> as(Role role, List<NodeSpec> nodes) {
         return nodes.stream()
                 .map(node -> new NamedNode(node, Optional.of(role)))
                 .toList();
-    }
-
-    public static String names(List<NodeSpec> nodes) {
-        return nodes.stream().map(NodeSpec::name).collect(Collectors.joining(", "));
     }
 }

@@ -17,6 +17,7 @@ import io.nonet.cluster.internal.NamedNode;
 import io.nonet.cluster.internal.Provisioner;
 import io.nonet.cluster.internal.UnfinishedOperation;
 import io.nonet.cluster.internal.VersionCheck;
+import io.nonet.cluster.internal.Words;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.internal.Repair;
 import io.nonet.topology.Agent;
@@ -27,7 +28,6 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.testcontainers.containers.ContainerState;
 
 /** The one implementation of {@link Cluster}. It owns the cluster's parts, and gives each of them the others that it uses. They are listed from
@@ -119,7 +119,7 @@ public final class RunningCluster implements Cluster {
     public NodeSpec node(String word) {
         List<NodeSpec> nodes = nodes(word);
         if (nodes.size() > 1) {
-            String names = NodeResolver.names(nodes);
+            String names = Words.names(nodes);
             throw new TopologyException(word, "one node", names)
                     .saying("only one node is possible here. Name one of " + names + ".");
         }
@@ -151,7 +151,7 @@ public final class RunningCluster implements Cluster {
         currentTopology.require(Agent.NOMAD);
         NodeSpec known = topology().node(node);
         if (!known.runs(Agent.NOMAD)) {
-            String others = topology().nomadNodes().stream().map(NodeSpec::name).collect(Collectors.joining(", "));
+            String others = Words.names(topology().nomadNodes());
             throw new IllegalArgumentException(
                     known.name() + " is a " + known.role().label() + "; these nodes run Nomad: " + others);
         }

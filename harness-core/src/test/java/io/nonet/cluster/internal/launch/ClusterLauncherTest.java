@@ -85,6 +85,18 @@ class ClusterLauncherTest {
         assertThat(provisioner.destroyed).containsExactly("killed", "nonet");
     }
 
+    /** A copy of the folder, or a restored backup, has files of any age. */
+    @Test
+    void theVersionsAfterAnUpgradeCountWhicheverFileIsNewer() throws IOException {
+        ClusterDirectory directory = ClusterDirectory.of(folder, "old");
+        Topology launched = Topology.nineNodes();
+        directory.writeVersions(launched.withVersion(Agent.NOMAD, "1.7.7"));
+        Files.writeString(directory.ca(), "newer");
+        Files.setLastModifiedTime(directory.ca(), FileTime.from(Instant.now().plusSeconds(1)));
+
+        assertThat(directory.current(launched).versions().nomad()).isEqualTo("1.7.7");
+    }
+
     @Test
     void renewsExpiredCertificates() {
         Topology topology = Topology.builder()
@@ -110,19 +122,6 @@ class ClusterLauncherTest {
                 .contains(
                         "consul-0 off", "consul-0 /etc/nonet/tls/node-key.pem", "nomad-client-2 /etc/nonet/tls/ca.pem")
                 .hasSize(topology.nodes().size() * 4);
-    }
-
-    /** Nonet 0.1.0 leaves the file with the versions, and replaces the certificates. */
-    @Test
-    void ignoresTheVersionsOfAnEarlierCluster() throws IOException {
-        ClusterDirectory directory = ClusterDirectory.of(folder, "old");
-        Topology launched = Topology.nineNodes();
-        directory.writeVersions(launched.withVersion(Agent.NOMAD, "1.7.7"));
-        assertThat(directory.current(launched).versions().nomad()).isEqualTo("1.7.7");
-
-        Files.writeString(directory.ca(), "newer");
-        Files.setLastModifiedTime(directory.ca(), FileTime.from(Instant.now().plusSeconds(1)));
-        assertThat(directory.current(launched)).isEqualTo(launched);
     }
 
     /** Records when it is powered off and which files are written. */

@@ -16,9 +16,13 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.topology.TopologyException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -106,6 +110,28 @@ class AgentSystemTest {
         assertThat(resolve("followers:consul")).containsExactly("consul-2");
         assertThatExceptionOfType(EnvironmentUnusableException.class)
                 .isThrownBy(() -> resolve("follower:consul,follower:consul"));
+    }
+
+    @Test
+    void asksFirstTheServerThatHasAnsweredLast() {
+        List<String> asked = new ArrayList<>();
+        Set<String> down = new HashSet<>(Set.of("consul-0"));
+        BiFunction<NodeSpec, Duration, String> question = (server, _) -> {
+            asked.add(server.name());
+            if (down.contains(server.name())) {
+                throw new MachineException(server.name(), "is down");
+            }
+            return server.name();
+        };
+
+        assertThat(system.askAnyServer(false, question)).isEqualTo("consul-1");
+        assertThat(system.askAnyServer(false, question)).isEqualTo("consul-1");
+        down.add("consul-1");
+        assertThat(system.askAnyServer(false, question)).isEqualTo("consul-2");
+        assertThat(asked).containsExactly("consul-0", "consul-1", "consul-1", "consul-1", "consul-0", "consul-2");
+
+        down.add("consul-2");
+        assertThatExceptionOfType(MachineException.class).isThrownBy(() -> system.askAnyServer(false, question));
     }
 
     @Test

@@ -2,7 +2,6 @@ package io.nonet.jobs.internal.parse;
 
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.internal.Machine;
-import io.nonet.cluster.internal.ShellWord;
 import io.nonet.jobs.internal.input.ValuesFile;
 import io.nonet.jobs.internal.outline.FileScope;
 import io.nonet.jobs.internal.outline.HclOutline;
@@ -10,6 +9,7 @@ import io.nonet.jobs.internal.outline.ReadFiles;
 import io.nonet.junit.internal.FailureWords;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.support.internal.ShellWord;
 import io.nonet.topology.config.internal.MachineFile;
 import java.nio.file.Path;
 import java.time.Duration;

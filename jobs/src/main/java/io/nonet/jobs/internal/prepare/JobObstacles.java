@@ -11,6 +11,7 @@ import io.nonet.jobs.internal.parse.NeededVersion;
 import io.nonet.jobs.internal.refusals.Refusals;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.Substitutes;
+import io.nonet.support.internal.MessageText;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
 import java.util.ArrayList;
@@ -117,7 +118,7 @@ public final class JobObstacles {
     /** Nomad nests its lists of errors. The group and the task of such a list stay in the line of its first error. */
     private static String eachInALine(String errors) {
         return Stream.of(errors.replaceAll("\\d+ errors? occurred:\\s*\\* ", "").split("(?m)^\\s*\\* ", -1))
-                .map(error -> error.replaceAll("\\s+", " ").strip())
+                .map(MessageText::oneLine)
                 .collect(Collectors.joining("\n"));
     }
 }

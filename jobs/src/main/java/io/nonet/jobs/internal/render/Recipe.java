@@ -1,8 +1,8 @@
 package io.nonet.jobs.internal.render;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.nonet.cluster.internal.ShellWord;
 import io.nonet.jobs.internal.model.TemplateLanguage;
+import io.nonet.support.internal.ShellWord;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;

@@ -13,6 +13,7 @@ import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.internal.Workarounds;
 import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.jobs.internal.KeptData;
+import io.nonet.jobs.internal.discovery.AgentsView;
 import io.nonet.jobs.internal.health.ClientView;
 import io.nonet.jobs.internal.health.JobVersion;
 import io.nonet.jobs.internal.model.GroupBlock;

@@ -14,8 +14,9 @@ import java.util.Optional;
 /** Runs and deploys a test's jobs, for the static methods of {@link RunningJob}. Start here to follow a job from its file to the cluster. */
 public final class JobDeployer implements RunningJob.Factory {
     @Override
-    public RunningJob deploy(Cluster cluster, JobFile file, Optional<Duration> limit) {
-        JobSubmitter submitter = new JobSubmitter(RunningCluster.of(cluster));
+    public RunningJob deploy(Cluster any, JobFile file, Optional<Duration> limit) {
+        RunningCluster cluster = RunningCluster.of(any);
+        JobSubmitter submitter = new JobSubmitter(cluster);
         PlannedJob planned = submitter.prepare(file, KeptData.NONE);
         if (planned.endsByItself()) {
             throw new JobFileException(
@@ -29,26 +30,30 @@ public final class JobDeployer implements RunningJob.Factory {
 
     @Override
     public RunningJob run(Cluster cluster, JobFile file) {
-        return run(
-                cluster,
-                new JobSubmitter(RunningCluster.of(cluster))
-                        .prepare(file, KeptData.NONE)
-                        .spec());
+        return run(RunningCluster.of(cluster), file, KeptData.NONE);
     }
 
     @Override
-    public RunningJob runKeepingData(Cluster cluster, JobFile file) {
-        KeptData data = KeptData.of(
-                RunningCluster.of(cluster).directory(),
-                file.needs().consulKeys().keySet(),
-                file.needs().nomadVariables().keySet());
+    public RunningJob runKeepingData(Cluster any, JobFile file) {
+        RunningCluster cluster = RunningCluster.of(any);
         return run(
                 cluster,
-                new JobSubmitter(RunningCluster.of(cluster)).prepare(file, data).spec());
+                file,
+                KeptData.of(
+                        cluster.directory(),
+                        file.needs().consulKeys().keySet(),
+                        file.needs().nomadVariables().keySet()));
     }
 
     @Override
-    public RunningJob run(Cluster cluster, JobSpec spec) {
-        return new ClusterJob(cluster, new JobSubmitter(RunningCluster.of(cluster)).submit(spec));
+    public RunningJob run(Cluster any, JobSpec spec) {
+        RunningCluster cluster = RunningCluster.of(any);
+        return new ClusterJob(cluster, new JobSubmitter(cluster).submit(spec));
+    }
+
+    private static RunningJob run(RunningCluster cluster, JobFile file, KeptData data) {
+        JobSubmitter submitter = new JobSubmitter(cluster);
+        return new ClusterJob(
+                cluster, submitter.submit(submitter.prepare(file, data).spec()));
     }
 }

@@ -2,13 +2,13 @@ package io.nonet.jobs.internal.running;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nonet.client.internal.OkHttpClients;
 import io.nonet.jobs.internal.discovery.Instance;
 import io.nonet.jobs.internal.relay.DialerSockets;
 import io.nonet.jobs.internal.relay.Relay;
 import io.nonet.scenarios.workload.Answered;
 import io.nonet.scenarios.workload.TrafficRequest;
 import java.io.IOException;
-import java.net.Proxy;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -39,14 +39,11 @@ public final class ServiceClient {
     public ServiceClient(Supplier<Optional<Target>> nextTarget, Optional<Relay> relay, Duration timeout) {
         this.isRelayed = relay.isPresent();
         this.nextTarget = nextTarget;
-        this.http = new OkHttpClient.Builder()
-                .proxy(Proxy.NO_PROXY)
+        this.http = OkHttpClients.oneAttempt()
+                .followRedirects(true)
                 .socketFactory(relay.<SocketFactory>map(DialerSockets::new).orElseGet(SocketFactory::getDefault))
                 .callTimeout(timeout)
                 .readTimeout(timeout)
-                .retryOnConnectionFailure(false)
-                // It would connect on another thread, and at the time limit drop the news that the relay is to blame.
-                .fastFallback(false)
                 .build();
     }
 

@@ -1,10 +1,6 @@
 package io.nonet.jobs.internal.running;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import io.nonet.client.ClientException;
 import io.nonet.client.nomad.Allocation;
-import io.nonet.client.nomad.Allocations.Output;
 import io.nonet.client.nomad.TaskState;
 import io.nonet.client.nomad.TaskState.Event;
 import io.nonet.client.vault.VaultClient;
@@ -42,11 +38,6 @@ import java.util.stream.Stream;
  * takes long, reports once what it waits for, such as a failing health check.
  */
 public final class StartWatch {
-    /** Lines of a task's output in a message. */
-    private static final int OUTPUT_LINES = 10;
-
-    /** The most that is read of a task that writes without line breaks, or has run for long. */
-    private static final int OUTPUT_BYTES = 4096;
 
     private static final int MOST_CAUSES = 3;
 
@@ -202,35 +193,11 @@ public final class StartWatch {
         String subject = "Task " + task.name() + " of " + task.allocation().name() + " on "
                 + task.allocation().nodeName();
         String message = EventType.EXIT.matches(task.cause())
-                ? subject + " ended: " + task.cause().displayMessage() + lastLines(task)
+                ? subject + " ended: " + task.cause().displayMessage()
+                        + new TaskOutput(job, task.allocation(), task.name()).afterItsEnd()
                 : subject + " cannot start: " + task.cause().displayMessage()
                         + EventType.howToSupply(task.cause()).map("\n"::concat).orElse("");
         return job.cluster().timeline().redaction().apply(message);
-    }
-
-    private String lastLines(StoppedTask task) {
-        List<String> lines;
-        try {
-            lines = Stream.of(Output.values())
-                    .flatMap(output -> tail(task, output))
-                    .filter(line -> !line.isBlank())
-                    .toList();
-        } catch (ClientException e) {
-            e.throwIfIncompleteAnswer();
-            return "; its output cannot be read: " + e.getMessage();
-        }
-        return lines.isEmpty()
-                ? "; it wrote no output"
-                : "; its last output:\n  "
-                        + String.join("\n  ", lines.subList(Math.max(0, lines.size() - OUTPUT_LINES), lines.size()));
-    }
-
-    /** A line that is cut may begin with a part of a secret, which no mask would find. */
-    private Stream<String> tail(StoppedTask task, Output output) {
-        String text = job.nomad().allocations().logTail(task.allocation().id(), task.name(), output, OUTPUT_BYTES);
-        return text.getBytes(UTF_8).length < OUTPUT_BYTES
-                ? text.lines()
-                : Stream.concat(Stream.of("…"), text.lines().skip(1));
     }
 
     /** The tasks that should run, but have ended or cannot start. */

@@ -10,14 +10,14 @@ import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.internal.Machines;
-import io.nonet.cluster.internal.RepeatedWork;
 import io.nonet.cluster.internal.StalledConnectionError;
+import io.nonet.jobs.internal.discovery.ConsulDiscovery;
+import io.nonet.jobs.internal.discovery.Discovery;
 import io.nonet.jobs.internal.discovery.Instance;
-import io.nonet.jobs.internal.discovery.NomadService;
+import io.nonet.jobs.internal.discovery.NomadDiscovery;
 import io.nonet.jobs.internal.relay.Relay;
+import io.nonet.jobs.internal.running.Sender.Client;
 import io.nonet.jobs.internal.running.ServiceClient.Target;
-import io.nonet.observe.Observation.Request;
-import io.nonet.observe.Outcome;
 import io.nonet.observe.Timeline;
 import io.nonet.scenarios.workload.Answered;
 import io.nonet.scenarios.workload.ServiceTraffic;
@@ -25,20 +25,15 @@ import io.nonet.scenarios.workload.TrafficRequest;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
 
@@ -47,20 +42,15 @@ public final class TrafficSender implements ServiceTraffic {
     private static final int CLIENTS = 4;
     /** Pause between an answer and the next request: some ninety requests a second in all. */
     private static final Duration PAUSE = Duration.ofMillis(40);
-    /** Pause between two lookups of a service in Nomad. It is well below any useful {@code shutdown_delay}. */
-    private static final Duration LOOKUP_PAUSE = Duration.ofMillis(200);
 
     private final String service;
     private final Timeline timeline;
     /** Stops the relay, and the search for instances. */
     private final Runnable stopDiscovery;
 
-    private final RepeatedWork sending;
-    private final ConcurrentLinkedQueue<Answered> requests = new ConcurrentLinkedQueue<>();
-    /** The clients that wait for an answer, with the start of their request. */
-    private final Map<String, Long> waiting = new ConcurrentHashMap<>();
+    private final Sender sending;
 
-    /** How many requests it takes until each instance has got one; 0 for the caller's own clients. */
+    /** How many requests it takes until each instance has got one. */
     private final IntSupplier round;
 
     private volatile boolean isClosed;
@@ -75,40 +65,21 @@ public final class TrafficSender implements ServiceTraffic {
 
     private TrafficSender(
             String service,
-            Timeline timeline,
-            Duration pause,
-            List<Client> clients,
-            IntSupplier round,
-            Runnable stopDiscovery) {
-        this.round = round;
-        this.service = service;
-        this.timeline = timeline;
-        this.stopDiscovery = stopDiscovery;
-        this.sending = RepeatedWork.start(
-                pause,
-                IntStream.range(0, clients.size())
-                        .<Runnable>mapToObj(i -> () -> send("client " + i, clients.get(i)))
-                        .toList());
-    }
-
-    private TrafficSender(
-            String service,
             Supplier<Optional<Target>> nextTarget,
             Optional<Relay> relay,
             TrafficRequest request,
             Timeline timeline,
             IntSupplier instances,
             Runnable stopDiscovery) {
-        this(
-                service,
-                timeline,
-                PAUSE,
-                Stream.generate(() -> new ServiceClient(nextTarget, relay, ServiceClient.CALL_TIMEOUT))
-                        .limit(CLIENTS)
-                        .<Client>map(client -> new HttpClient(client, request, timeline))
-                        .toList(),
-                () -> Math.max(CLIENTS, instances.getAsInt()),
-                stopDiscovery);
+        this.service = service;
+        this.timeline = timeline;
+        this.stopDiscovery = stopDiscovery;
+        this.round = () -> Math.max(CLIENTS, instances.getAsInt());
+        List<Client> clients = Stream.generate(() -> new ServiceClient(nextTarget, relay, ServiceClient.CALL_TIMEOUT))
+                .limit(CLIENTS)
+                .<Client>map(client -> new HttpClient(client, request, timeline))
+                .toList();
+        this.sending = new LoopingSender(service, clients, PAUSE, timeline);
     }
 
     private record HttpClient(ServiceClient client, TrafficRequest what, Timeline timeline) implements Client {
@@ -121,35 +92,6 @@ public final class TrafficSender implements ServiceTraffic {
         public String operation() {
             return what.method().toLowerCase(Locale.ROOT);
         }
-    }
-
-    /** A client of a service, in any protocol. */
-    public interface Client {
-        /**
-         * Sends one request, and waits for its answer or its time limit.
-         *
-         * @param startNanos now, on the timeline
-         */
-        Answered request(long startNanos);
-
-        /** What it does, for the run file. */
-        default String operation() {
-            return "get";
-        }
-
-        /** Is asked after each pause whether it sends a request, or pauses once more. */
-        default boolean takesTurn() {
-            return true;
-        }
-    }
-
-    /**
-     * Clients of your own, each in its own thread.
-     *
-     * @param pause between a client's answer and its next request
-     */
-    public static TrafficSender of(String service, List<Client> clients, Duration pause, Timeline timeline) {
-        return new TrafficSender(service, timeline, pause, clients, () -> 0, () -> {});
     }
 
     /** Sends requests to a service that it finds in Consul, with the path {@code /}. */
@@ -170,13 +112,13 @@ public final class TrafficSender implements ServiceTraffic {
     static TrafficSender discovering(
             Cluster cluster, Machines machines, String service, TrafficRequest request, Optional<SubmittedJob> job) {
         cluster.timeline().keepSecret(request.secrets());
-        Instances instances = Instances.follow(cluster.consul(), service, cluster.timeline());
+        ConsulDiscovery instances = ConsulDiscovery.follow(cluster.consul(), service, cluster.timeline());
         TrafficSender traffic = inTurns(
                 cluster,
                 machines,
                 service,
                 request,
-                () -> instances.now().stream()
+                () -> instances.listed().stream()
                         .filter(request::mayGoTo)
                         .map(Instance::of)
                         .toList(),
@@ -192,17 +134,8 @@ public final class TrafficSender implements ServiceTraffic {
 
     /** Sends requests to a service with checks and the provider {@code nomad}. */
     public static TrafficSender discoveringInNomad(Cluster cluster, Machines machines, String service) {
-        NomadService listed = new NomadService(service, instance -> true);
-        AtomicReference<List<Instance>> passing = new AtomicReference<>(List.of());
-        Runnable lookUp = () -> {
-            List<Instance> all = listed.list(cluster.nomad());
-            all.forEach(instance -> listed.readChecks(cluster.nomad(), instance));
-            passing.set(all.stream().filter(listed::passes).toList());
-        };
-        lookUp.run();
-        RepeatedWork polling = RepeatedWork.start(LOOKUP_PAUSE, List.of(lookUp));
-        return inTurns(
-                cluster, machines, service, TrafficRequest.GET, () -> requireNonNull(passing.get()), polling::close);
+        Discovery instances = new NomadDiscovery(cluster.nomad(), service, _ -> true);
+        return inTurns(cluster, machines, service, TrafficRequest.GET, instances::now, instances::close);
     }
 
     /** Starts clients that ask one instance after the other, through a relay to the cluster's network. */
@@ -248,33 +181,6 @@ public final class TrafficSender implements ServiceTraffic {
                 service, () -> Optional.of(target), Optional.empty(), TrafficRequest.GET, timeline, () -> 1, () -> {});
     }
 
-    private void send(String name, Client client) {
-        if (!client.takesTurn()) {
-            return;
-        }
-        long start = timeline.nanos();
-        waiting.put(name, start);
-        Answered answer = client.request(start);
-        requests.add(answer);
-        waiting.remove(name);
-        timeline.record(new Request(
-                name,
-                client.operation(),
-                answer.target(),
-                Optional.of(service),
-                Optional.of('"'
-                        + timeline.redaction()
-                                .apply(answer.body())
-                                .strip()
-                                .replace("\\", "\\\\")
-                                .replace("\"", "\\\"")
-                        + '"'),
-                answer.isFailure() ? Outcome.FAIL : Outcome.OK,
-                start,
-                answer.latency(),
-                answer.error()));
-    }
-
     @Override
     public void awaitAnswers() {
         long begin = timeline.nanos();
@@ -283,13 +189,13 @@ public final class TrafficSender implements ServiceTraffic {
                         "a request to each instance",
                         ServiceClient.CALL_TIMEOUT.multipliedBy(needed).plus(SOON))
                 .until(() -> isClosed
-                        || requests.stream()
+                        || requests().stream()
                                         .filter(one -> one.startNanos() >= begin)
                                         .count()
                                 >= needed);
-        Map<String, Long> now = Map.copyOf(waiting);
-        await("answers to " + now.size() + " requests", ServiceClient.CALL_TIMEOUT.plus(SOON))
-                .until(() -> Collections.disjoint(waiting.entrySet(), now.entrySet()));
+        long now = timeline.nanos();
+        await("answers to the requests that are under way", ServiceClient.CALL_TIMEOUT.plus(SOON))
+                .until(() -> answeredUntil() >= now);
     }
 
     @Override
@@ -322,7 +228,7 @@ public final class TrafficSender implements ServiceTraffic {
                     .orElse(e);
         }
         List<Answered> all = requests();
-        Predicate<Outage> lasts = outage -> !outage.isFollowedBy(Math.max(1, round.getAsInt()), all);
+        Predicate<Outage> lasts = outage -> !outage.isFollowedBy(round.getAsInt(), all);
         Optional<Outage> found = tooLong.get()
                 .or(() ->
                         Outage.in(all).stream().filter(lasts.and(_ -> isClosed)).findFirst());
@@ -340,18 +246,17 @@ public final class TrafficSender implements ServiceTraffic {
 
     @Override
     public long answeredUntil() {
-        long now = timeline.nanos();
-        return waiting.values().stream().reduce(now, Math::min);
+        return sending.answeredUntil();
     }
 
     @Override
     public List<Answered> requests() {
-        return List.copyOf(requests);
+        return sending.requests();
     }
 
     @Override
     public List<Answered> failures() {
-        return requests.stream().filter(Answered::isFailure).toList();
+        return requests().stream().filter(Answered::isFailure).toList();
     }
 
     /**
@@ -368,14 +273,14 @@ public final class TrafficSender implements ServiceTraffic {
 
     @Override
     public long answersSince(long nanos) {
-        return requests.stream()
+        return requests().stream()
                 .filter(answer -> !answer.isFailure() && answer.startNanos() > nanos)
                 .count();
     }
 
     @Override
     public long answersSince(long nanos, String beginning) {
-        return requests.stream()
+        return requests().stream()
                 .filter(answer -> !answer.isFailure()
                         && answer.startNanos() > nanos
                         && answer.body().startsWith(beginning))
@@ -403,8 +308,9 @@ public final class TrafficSender implements ServiceTraffic {
 
     @Override
     public double perSecond() {
-        long begin = requests.stream().mapToLong(Answered::startNanos).min().orElse(0);
-        long end = requests.stream().mapToLong(Answered::endNanos).max().orElse(0);
-        return end == begin ? 0 : requests.size() / ((end - begin) / 1e9);
+        List<Answered> all = requests();
+        long begin = all.stream().mapToLong(Answered::startNanos).min().orElse(0);
+        long end = all.stream().mapToLong(Answered::endNanos).max().orElse(0);
+        return end == begin ? 0 : all.size() / ((end - begin) / 1e9);
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.AgentTimers;
+import io.nonet.cluster.internal.Words;
 import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.internal.running.AgentSystems;
 import io.nonet.junit.Story;
@@ -11,7 +12,6 @@ import io.nonet.scenarios.workload.Polling;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** Tells whether Nomad's leader has heard from clients. A leader that has not waits minutes before it gives one up. */
 public final class Heartbeats {
@@ -34,7 +34,7 @@ public final class Heartbeats {
 
     /** Waits until the current leader has received a heartbeat from each of these clients, even if it was elected meanwhile. */
     public void await(List<NodeSpec> clients) {
-        String names = clients.stream().map(NodeSpec::name).collect(Collectors.joining(", "));
+        String names = Words.names(clients);
         story.premise(
                 "Nomad's leader received a heartbeat from " + names,
                 () -> Polling.await(

@@ -6,10 +6,10 @@ import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.internal.TimingError;
+import io.nonet.jobs.internal.discovery.ConsulDiscovery;
 import io.nonet.jobs.internal.health.StartBlocker;
 import io.nonet.jobs.internal.health.Uptime;
 import io.nonet.jobs.internal.parse.ShippedJobFiles;
-import io.nonet.jobs.internal.running.Instances;
 import io.nonet.jobs.internal.running.JobState;
 import io.nonet.jobs.internal.running.JobWait;
 import io.nonet.jobs.internal.running.JobWaits;
@@ -123,7 +123,7 @@ public record WorkloadSteps(Cluster cluster, Machines machines, Story story, Nom
      *
      * @param count the job's number of instances
      */
-    public void noMoreThanOneMissed(Instances instances, int count, long since) {
+    public void noMoreThanOneMissed(ConsulDiscovery instances, int count, long since) {
         premise(
                 "Consul reported the instances all the time",
                 () -> assertThat(instances.longestUnansweredSince(since))

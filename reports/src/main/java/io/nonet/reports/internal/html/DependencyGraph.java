@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.nonet.observe.Finding;
 import io.nonet.observe.Observation.JobTried;
+import io.nonet.reports.model.internal.Words;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -22,7 +23,7 @@ public record DependencyGraph(List<Box> boxes, List<Arrow> arrows) {
 
     public record Box(String name, int x, int y) {
         public String label() {
-            return name.length() <= LONGEST_NAME ? name : name.substring(0, LONGEST_NAME - 1) + "…";
+            return Words.shortened(name, LONGEST_NAME);
         }
     }
 

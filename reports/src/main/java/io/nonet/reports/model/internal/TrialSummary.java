@@ -2,6 +2,7 @@ package io.nonet.reports.model.internal;
 
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
+import io.nonet.support.internal.MessageText;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -37,7 +38,9 @@ public final class TrialSummary {
             List<String> lost =
                     failed.stream().map(JobTried::disturbance).distinct().toList();
             return jobs(failed) + " failed "
-                    + (rounds.size() == 1 ? all : lost.size() + " of " + all + " (" + some(lost) + ")");
+                    + (rounds.size() == 1
+                            ? all
+                            : lost.size() + " of " + all + " (" + MessageText.some(lost, MOST_NAMED) + ")");
         }
         long passed = rounds.stream().filter(TrialSummary::isSurvived).count();
         if (passed == 0) {
@@ -77,7 +80,7 @@ public final class TrialSummary {
                 .map(JobTried.Details::job)
                 .distinct()
                 .toList();
-        return ids.isEmpty() ? "the job" : (ids.size() == 1 ? "job " : "jobs ") + some(ids);
+        return ids.isEmpty() ? "the job" : (ids.size() == 1 ? "job " : "jobs ") + MessageText.some(ids, MOST_NAMED);
     }
 
     private static String singles(List<JobTried> tried) {
@@ -97,18 +100,12 @@ public final class TrialSummary {
                 .distinct()
                 .toList();
         if (!fatal.isEmpty()) {
-            return "; a single instance did not recover from " + some(fatal);
+            return "; a single instance did not recover from " + MessageText.some(fatal, MOST_NAMED);
         }
         boolean lostData = singles.stream().anyMatch(single -> single.withData().equals(Optional.of(false)));
         return down == 0
                 ? ""
                 : "; a single instance was down for up to " + Words.seconds(down)
                         + (lostData ? ", and data was lost" : "");
-    }
-
-    private static String some(List<String> names) {
-        return names.size() <= MOST_NAMED + 1
-                ? String.join(", ", names)
-                : String.join(", ", names.subList(0, MOST_NAMED)) + " and " + (names.size() - MOST_NAMED) + " more";
     }
 }

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import io.nonet.cli.internal.command.CliCommand;
 import io.nonet.cli.internal.command.ExitCode;
-import io.nonet.cli.internal.command.HumanText;
 import io.nonet.cli.internal.launch.TopologyOptions;
 import io.nonet.cli.internal.test.RunProgress;
 import io.nonet.cli.internal.test.TestInterrupt;
@@ -14,6 +13,7 @@ import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.OutputFile;
 import io.nonet.observe.internal.OutputFormat;
 import io.nonet.support.internal.FileErrors;
+import io.nonet.support.internal.ShellWord;
 import io.nonet.topology.Topology;
 import io.nonet.topology.versions.internal.Release;
 import io.nonet.topology.versions.internal.VersionFact;
@@ -114,8 +114,7 @@ public final class SelftestCommand extends CliCommand {
     }
 
     private int run(Topology topology, OutputFile file, RunProgress progress) {
-        String command =
-                ("./nonet selftest " + HumanText.commandLine(options.choice().words(topology))).strip();
+        String command = ("./nonet selftest " + ShellWord.line(options.choice().words(topology))).strip();
         try (ClusterRun run = ClusterRun.begin(
                 context.workingDirectory(), topology, Optional.empty(), "selftest", "selftest", 0, command)) {
             SelftestReport report = Selftest.run(context, topology, run, progress::say);

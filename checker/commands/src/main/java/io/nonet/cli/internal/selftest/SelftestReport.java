@@ -12,6 +12,7 @@ import io.nonet.cli.internal.command.Terminal;
 import io.nonet.cli.internal.selftest.Result.Status;
 import io.nonet.observe.Redaction;
 import io.nonet.observe.Verdict;
+import io.nonet.support.internal.MessageText;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
 import io.nonet.topology.versions.internal.Release;
@@ -57,7 +58,7 @@ final class SelftestReport {
             if (!ids.isEmpty()) {
                 boolean isProblem = status == Status.FAILS || status == Status.DIFFERS;
                 parts.add(status.word() + ": "
-                        + (isProblem ? String.join(", ", ids) : HumanText.count(ids.size(), "check")));
+                        + (isProblem ? String.join(", ", ids) : MessageText.count(ids.size(), "check")));
             }
         }
         return String.join("; ", parts);

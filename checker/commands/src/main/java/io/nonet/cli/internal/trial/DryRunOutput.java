@@ -3,12 +3,12 @@ package io.nonet.cli.internal.trial;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.nonet.cli.internal.command.HumanText;
 import io.nonet.cli.internal.host.Host;
 import io.nonet.observe.Advice;
 import io.nonet.reports.internal.html.Survival;
 import io.nonet.reports.internal.machine.DiagnosisJson;
 import io.nonet.scenarios.trial.internal.DryRun;
+import io.nonet.support.internal.MessageText;
 import io.nonet.topology.Topology;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,8 +59,8 @@ final class DryRunOutput {
     }
 
     private static String size(Topology topology) {
-        return HumanText.count(topology.nodes().size(), "node") + " with "
-                + HumanText.count(topology.nomadClients().size(), "client");
+        return MessageText.count(topology.nodes().size(), "node") + " with "
+                + MessageText.count(topology.nomadClients().size(), "client");
     }
 
     private static void add(List<String> lines, String label, List<String> items) {
@@ -69,7 +69,7 @@ final class DryRunOutput {
     }
 
     static String summary(List<DryRun> runs) {
-        return runs.stream().filter(DryRun::canRun).count() + " of " + HumanText.count(runs.size(), "job file")
+        return runs.stream().filter(DryRun::canRun).count() + " of " + MessageText.count(runs.size(), "job file")
                 + " can run. Nothing was tried.";
     }
 

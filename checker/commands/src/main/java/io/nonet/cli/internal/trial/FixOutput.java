@@ -3,12 +3,12 @@ package io.nonet.cli.internal.trial;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.nonet.cli.internal.command.HumanText;
 import io.nonet.observe.Advice;
 import io.nonet.observe.Finding;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
 import io.nonet.reports.internal.html.Survival;
+import io.nonet.support.internal.MessageText;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.fix.FoundChanges;
 import io.nonet.trial.internal.fix.FoundChanges.Decision;
@@ -113,7 +113,7 @@ record FixOutput(
                 default -> "Fix: nothing was changed, since the job was not shown to fail.";
             };
         }
-        return "Fix: with " + HumanText.count(kept, "change") + " the job "
+        return "Fix: with " + MessageText.count(kept, "change") + " the job "
                 + switch (last().result().verdict()) {
                     case PASSED -> passed() + ". ";
                     case FAILED -> "did better, but did not survive. ";

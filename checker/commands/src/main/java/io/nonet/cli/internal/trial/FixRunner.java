@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cli.internal.command.ExitCode;
-import io.nonet.cli.internal.command.HumanText;
 import io.nonet.cli.internal.command.Terminal;
 import io.nonet.cli.internal.host.Host;
 import io.nonet.cli.internal.host.InputFile.WrongFileException;
@@ -15,6 +14,7 @@ import io.nonet.pipeline.internal.fix.FixedFiles;
 import io.nonet.pipeline.internal.fix.FixedFiles.Diff;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.support.internal.FileErrors;
+import io.nonet.support.internal.ShellWord;
 import io.nonet.trial.internal.fix.Fix;
 import io.nonet.trial.internal.fix.FoundChanges;
 import io.nonet.trial.internal.run.TrialOutcome;
@@ -124,7 +124,7 @@ record FixRunner(
         return (mayWrite ? "Your files are unchanged: use --write, or give" : "Give") + " the diff to git "
                 + (diff.folder().equals(here())
                         ? ""
-                        : "-C " + HumanText.commandLine(List.of(diff.folder().toString())) + " ")
+                        : "-C " + ShellWord.line(List.of(diff.folder().toString())) + " ")
                 + "apply.";
     }
 

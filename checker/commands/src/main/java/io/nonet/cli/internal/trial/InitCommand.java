@@ -2,7 +2,6 @@ package io.nonet.cli.internal.trial;
 
 import io.nonet.cli.internal.command.CliCommand;
 import io.nonet.cli.internal.command.ExitCode;
-import io.nonet.cli.internal.command.HumanText;
 import io.nonet.cli.internal.command.Terminal;
 import io.nonet.cli.internal.host.InputFile.WrongFileException;
 import io.nonet.cli.internal.settings.Key;
@@ -14,6 +13,7 @@ import io.nonet.pipeline.internal.init.Survey;
 import io.nonet.pipeline.internal.repository.JobsSchema;
 import io.nonet.pipeline.internal.request.TrialKeys;
 import io.nonet.support.internal.FileErrors;
+import io.nonet.support.internal.MessageText;
 import io.nonet.support.internal.VisibleText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -91,14 +91,14 @@ public final class InitCommand extends CliCommand {
         paths.stream().filter(path -> !Files.isRegularFile(path)).findFirst().ifPresent(path -> {
             throw wrong("expected a job file or a folder, found no " + path);
         });
-        terminal.say("Examining " + HumanText.count(paths.size(), "job file"));
+        terminal.say("Examining " + MessageText.count(paths.size(), "job file"));
         FirstFile first = Survey.of(context.host(), found, versions, this::mayRender);
         create(folder.resolve(FILE), first.text());
         boolean hasSchema = Files.exists(folder.resolve(FirstFile.SCHEMA), LinkOption.NOFOLLOW_LINKS);
         if (!hasSchema) {
             create(folder.resolve(FirstFile.SCHEMA), schema);
         }
-        terminal.print("Wrote " + FILE + " with " + HumanText.count(paths.size(), "job")
+        terminal.print("Wrote " + FILE + " with " + MessageText.count(paths.size(), "job")
                 + (hasSchema ? "." : ", and " + FirstFile.SCHEMA + " for your editor."));
         first.summary().forEach(terminal::print);
 
@@ -127,7 +127,7 @@ public final class InitCommand extends CliCommand {
             terminal.say("There is no terminal to ask on, so none is rendered. --render allows it.");
             return false;
         }
-        return terminal.confirms("Render " + HumanText.count(templates.size(), "template") + "?");
+        return terminal.confirms("Render " + MessageText.count(templates.size(), "template") + "?");
     }
 
     private static void create(Path file, String text) {

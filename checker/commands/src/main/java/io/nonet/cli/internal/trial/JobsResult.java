@@ -3,11 +3,11 @@ package io.nonet.cli.internal.trial;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.cli.internal.command.ExitCode;
-import io.nonet.cli.internal.command.HumanText;
 import io.nonet.cli.internal.command.Table;
 import io.nonet.cli.internal.use.ServiceTable;
 import io.nonet.jobs.internal.parse.GivenValues;
 import io.nonet.observe.Diagnosis;
+import io.nonet.support.internal.MessageText;
 import io.nonet.trial.internal.run.Ending;
 import io.nonet.trial.internal.run.LastingStart.Outcome;
 import io.nonet.trial.internal.run.LastingStart.State;
@@ -56,7 +56,7 @@ record JobsResult(List<Outcome> outcomes, UnaryOperator<String> shown) {
         if (failed > 0) {
             lines.add("");
             lines.add(
-                    failed + " of " + HumanText.count(outcomes.size(), "job")
+                    failed + " of " + MessageText.count(outcomes.size(), "job")
                             + " did not start. The cluster and the others keep running; correct the cause, and repeat this command.");
         }
         return lines;

@@ -2,6 +2,7 @@ package io.nonet.cli.internal.trial;
 
 import io.nonet.cli.internal.command.Table;
 import io.nonet.cli.internal.command.Terminal;
+import io.nonet.support.internal.MessageText;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -17,7 +18,7 @@ final class Paragraphs {
     }
 
     static List<String> wrap(String text, int indent) {
-        List<String> lines = Table.wrap(text.strip().replaceAll("\\s+", " "), Terminal.textWidth() - indent - 2);
+        List<String> lines = Table.wrap(MessageText.oneLine(text), Terminal.textWidth() - indent - 2);
         return IntStream.range(0, lines.size())
                 .mapToObj(i -> " ".repeat(i == 0 ? indent : indent + 2) + lines.get(i))
                 .toList();

@@ -48,7 +48,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The options of {@code nonet up} that name jobs, and what these need. */
-public final class StartedJobs extends KeyOptions implements UpJobs {
+public final class StartedJobs extends KeyOptions implements UpJobs, UpJobs.Given {
     static final List<Key> KEYS = Stream.concat(InputKeys.ALL.stream(), Stream.of(JobCluster.ALLOW_PRIVILEGED))
             .toList();
 
@@ -75,8 +75,8 @@ public final class StartedJobs extends KeyOptions implements UpJobs {
     }
 
     @Override
-    public boolean areGiven() {
-        return areOfFile || !arguments.isEmpty();
+    public Optional<Given> given() {
+        return Optional.<Given>of(this).filter(_ -> areOfFile || !arguments.isEmpty());
     }
 
     /** The words that name the jobs and their needs, without values that may be secret. */

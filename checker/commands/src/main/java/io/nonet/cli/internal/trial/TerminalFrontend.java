@@ -1,7 +1,6 @@
 package io.nonet.cli.internal.trial;
 
 import io.nonet.cli.internal.command.CliContext;
-import io.nonet.cli.internal.command.HumanText;
 import io.nonet.cli.internal.command.Terminal;
 import io.nonet.cli.internal.fault.Undisturbed;
 import io.nonet.cli.internal.test.TestInterrupt;
@@ -10,6 +9,7 @@ import io.nonet.pipeline.internal.host.Frontend;
 import io.nonet.pipeline.internal.host.TrialDisplay;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.JobCheck;
+import io.nonet.support.internal.ShellWord;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
@@ -70,6 +70,6 @@ record TerminalFrontend(CliContext context, TrialProgress.Detail detail, String 
 
     @Override
     public String command(List<String> words) {
-        return "./nonet " + name + " " + HumanText.commandLine(words);
+        return "./nonet " + name + " " + ShellWord.line(words);
     }
 }

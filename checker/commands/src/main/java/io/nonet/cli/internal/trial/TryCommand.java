@@ -4,7 +4,6 @@ import io.nonet.cli.internal.command.CliCommand;
 import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.cli.internal.command.HelpGroups;
-import io.nonet.cli.internal.command.HumanText;
 import io.nonet.cli.internal.command.KeyOptions;
 import io.nonet.cli.internal.command.Terminal;
 import io.nonet.cli.internal.host.InputFile.WrongFileException;
@@ -30,6 +29,8 @@ import io.nonet.pipeline.internal.repository.JobsFile;
 import io.nonet.pipeline.internal.request.RequestReader;
 import io.nonet.pipeline.internal.request.TrialKeys;
 import io.nonet.scenarios.trial.internal.DryRun;
+import io.nonet.support.internal.MessageText;
+import io.nonet.support.internal.ShellWord;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.run.TrialOutcome;
 import io.nonet.trial.internal.run.TrialOutcome.End;
@@ -186,7 +187,7 @@ public final class TryCommand extends CliCommand {
         });
         named.jobOfAFile(file)
                 .ifPresent(name -> terminal.say("nonet: a file runs without its settings in " + file.name()
-                        + "; for those, name its job: ./nonet try " + HumanText.commandLine(List.of(name))));
+                        + "; for those, name its job: ./nonet try " + ShellWord.line(List.of(name))));
     }
 
     private int tryFiles(Settings given, TopologyChoice topology) {
@@ -245,7 +246,7 @@ public final class TryCommand extends CliCommand {
                         pipeline, context.in(file.folder()), any -> {}, results -> finishJobs(results, list));
             }
             terminal.say((dryRun ? "Examining " : "Trying ")
-                    + HumanText.count(list.jobs().size(), "job") + " of " + file.name());
+                    + MessageText.count(list.jobs().size(), "job") + " of " + file.name());
             return finishJobs(dryRun ? pipeline.examineAll() : pipeline.tryAll(), list);
         }
     }

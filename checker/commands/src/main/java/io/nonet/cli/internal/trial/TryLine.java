@@ -1,11 +1,11 @@
 package io.nonet.cli.internal.trial;
 
-import io.nonet.cli.internal.command.HumanText;
 import io.nonet.cli.internal.settings.Key;
 import io.nonet.cli.internal.settings.RunKeys;
 import io.nonet.cli.internal.settings.Settings;
 import io.nonet.cli.internal.settings.TopologyKeys;
 import io.nonet.pipeline.internal.request.TrialKeys;
+import io.nonet.support.internal.ShellWord;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -25,6 +25,6 @@ record TryLine(List<String> arguments, Settings settings) {
         List<String> words = new ArrayList<>(arguments);
         words.addAll(settings.words(TrialKeys.IN_FILE));
         words.addAll(settings.words(List.of(RunKeys.CLUSTER, TopologyKeys.NO_CONFIG)));
-        return "./nonet try " + HumanText.commandLine(words);
+        return "./nonet try " + ShellWord.line(words);
     }
 }

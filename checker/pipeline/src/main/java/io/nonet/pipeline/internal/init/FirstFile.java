@@ -9,6 +9,7 @@ import io.nonet.pipeline.internal.repository.Accepted;
 import io.nonet.pipeline.internal.repository.JobSearch;
 import io.nonet.pipeline.internal.repository.Reasons;
 import io.nonet.pipeline.internal.repository.YamlText;
+import io.nonet.support.internal.MessageText;
 import io.nonet.support.internal.VisibleText;
 import io.nonet.topology.names.internal.VersionNumber;
 import io.nonet.trial.internal.finding.FindingType;
@@ -237,15 +238,16 @@ public final class FirstFile {
         }
         neededVersion()
                 .ifPresent(version -> lines.add("  Settings in "
-                        + Phrases.count(
+                        + MessageText.count(
                                 files.stream()
                                         .filter(file -> file.neededVersion().isPresent())
                                         .count(),
-                                "job") + " need another Nomad, and were not checked. "
+                                "job")
+                        + " need another Nomad, and were not checked. "
                         + PlaceholderTexts.versionChoice(version)
                         + "."));
         if (unrendered > 0) {
-            lines.add("  Not rendered: " + Phrases.count(unrendered, "template")
+            lines.add("  Not rendered: " + MessageText.count(unrendered, "template")
                     + ". The file has the commands, which nonet try will run.");
         }
         if (!ignored.isEmpty()) {
@@ -255,13 +257,13 @@ public final class FirstFile {
             long needing =
                     recipes(files).filter(recipe -> recipe.program() == program).count();
             if (needing > 0 && !program.isIn(environment)) {
-                lines.add("  The program " + program.command + " is missing for " + Phrases.count(needing, "template")
-                        + ". What to do: " + program.howToGet);
+                lines.add("  The program " + program.command + " is missing for "
+                        + MessageText.count(needing, "template") + ". What to do: " + program.howToGet);
             }
         }
         lines.add("Next: ./nonet try starts them."
                 + (recipes(files).findAny().isPresent() ? " A dry run checks templates only with --render." : ""));
-        lines.add("None has run yet. Nomad has read " + checked.size() + " of " + Phrases.count(files.size(), "job")
+        lines.add("None has run yet. Nomad has read " + checked.size() + " of " + MessageText.count(files.size(), "job")
                 + (madeUp > 0 ? ", " + madeUp + " of them with placeholders, which the file marks with TODO." : "."));
         return lines;
     }

@@ -2,7 +2,7 @@ package io.nonet.pipeline.internal.launch;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nonet.topology.Agent;
+import io.nonet.cluster.internal.NamedVersions;
 import io.nonet.topology.ClientSettings;
 import io.nonet.topology.Driver;
 import io.nonet.topology.NodeSpec;
@@ -49,7 +49,7 @@ final class CommonClusters {
     private static boolean fit(Topology first, Topology second) {
         Map<String, List<Object>> volumes = volumes(first);
         return rest(first).equals(rest(second))
-                && first.namesVersion(Agent.NOMAD) == second.namesVersion(Agent.NOMAD)
+                && NamedVersions.agree(first, second)
                 && volumes.size() + volumes(second).size() <= MOST_ENTRIES
                 && volumes(second).entrySet().stream()
                         .allMatch(volume -> volumes.getOrDefault(volume.getKey(), volume.getValue())

@@ -11,9 +11,9 @@ import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.observe.Verdict;
 import io.nonet.pipeline.internal.findings.JobResults;
 import io.nonet.pipeline.internal.host.Frontend;
+import io.nonet.support.internal.MessageText;
 import io.nonet.support.internal.VisibleText;
 import io.nonet.topology.Topology;
-import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.run.Shares;
 import io.nonet.trial.internal.run.SmallestTopology;
 import io.nonet.trial.internal.run.TrialOutcome;
@@ -73,7 +73,7 @@ public final class JobQueue {
                     .filter(turn -> results.isUnexplained(turn.fitted().job()))
                     .forEach(alone::add);
             if (!alone.isEmpty()) {
-                host.say("Starting " + Phrases.count(alone.size(), "job") + " without a verdict again, alone");
+                host.say("Starting " + MessageText.count(alone.size(), "job") + " without a verdict again, alone");
             }
         }
         jobs.stream()
@@ -134,7 +134,7 @@ public final class JobQueue {
                 // Each job on it gets this as its result.
             }
         }
-        host.say("Starting " + Phrases.count(starts.size(), "job") + ", " + count + " at a time");
+        host.say("Starting " + MessageText.count(starts.size(), "job") + ", " + count + " at a time");
         waiting.addAll(starts);
         RepeatedWork signs = RepeatedWork.start(SIGN_OF_LIFE, List.of(this::sayWhatRuns));
         InterruptHandler handler =

@@ -1,11 +1,11 @@
 package io.nonet.pipeline.internal.launch;
 
+import io.nonet.cluster.internal.NamedVersions;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.junit.ReusableCluster;
 import io.nonet.scenarios.workload.JobNeeds;
-import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -77,10 +77,8 @@ final class KeptClusters {
         return all.stream().anyMatch(cluster -> fits(cluster, shape));
     }
 
-    /** A job's verdict depends on whether the version of its cluster was named. */
     private static boolean fits(ReusableCluster cluster, Topology shape) {
-        return cluster.topology().equals(shape)
-                && cluster.topology().namesVersion(Agent.NOMAD) == shape.namesVersion(Agent.NOMAD);
+        return cluster.topology().equals(shape) && NamedVersions.agree(cluster.topology(), shape);
     }
 
     void removeAll() {

@@ -31,6 +31,7 @@ import io.nonet.scenarios.trial.Balancer;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.support.internal.MessageText;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.Phrases;
@@ -140,7 +141,7 @@ public final class TrialRunner {
         prepareImages();
         host.say((request.change().isPresent() ? "Rehearsing the change with " : "Trying ") + title() + " on "
                 + running.map("cluster "::concat)
-                        .orElse(Phrases.count(layout.shares().size(), "cluster"))
+                        .orElse(MessageText.count(layout.shares().size(), "cluster"))
                 + " (seed " + request.seed() + ")");
         request.selection()
                 .calledFor()

@@ -13,6 +13,7 @@ import io.nonet.pipeline.internal.repository.JobEntry;
 import io.nonet.pipeline.internal.repository.JobsFile;
 import io.nonet.pipeline.internal.repository.Shard;
 import io.nonet.pipeline.internal.request.RequestReader;
+import io.nonet.support.internal.MessageText;
 import io.nonet.trial.internal.round.Phrases;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -105,7 +106,7 @@ public record JobFilter(
                             unlisted.stream().map(job -> job.with(given.all())))
                     .toList();
             notes.add("Changed since " + revision.get().replaceFirst("^([0-9a-f]{12})[0-9a-f]{28,}$", "$1") + ": "
-                    + jobs.size() + " of " + Phrases.count(all, "job") + ".");
+                    + jobs.size() + " of " + MessageText.count(all, "job") + ".");
             if (!unlisted.isEmpty()) {
                 notes.add("In no entry of " + file.name() + ", and tried all the same: "
                         + Phrases.some(unlisted.stream().map(JobEntry::name).toList())
@@ -126,7 +127,7 @@ public record JobFilter(
             int all = jobs.size();
             jobs = shard.get().of(jobs);
             notes.add("Shard " + shard.get().number() + "/" + shard.get().count() + " has " + jobs.size() + " of "
-                    + Phrases.count(all, "job") + ".");
+                    + MessageText.count(all, "job") + ".");
         }
         return new Repository(
                 host,

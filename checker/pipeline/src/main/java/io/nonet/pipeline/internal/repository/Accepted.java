@@ -2,6 +2,7 @@ package io.nonet.pipeline.internal.repository;
 
 import io.nonet.observe.Finding;
 import io.nonet.scenarios.trial.Disturbance;
+import io.nonet.support.internal.MessageText;
 import io.nonet.trial.internal.finding.FindingType;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +45,7 @@ public record Accepted(List<String> findings, List<String> against, String text,
             return true;
         }
         boolean isSubject = DISTURBANCES.contains(step) && SUBJECT.matcher(text).matches();
-        return isSubject ? namesSubjectOf(whole) : inOneLine(whole).contains(inOneLine(text));
+        return isSubject ? namesSubjectOf(whole) : MessageText.oneLine(whole).contains(MessageText.oneLine(text));
     }
 
     /** Whether its text is such as {@code service web}, and a failure has these words. Neither {@code service web-2} nor a cause counts. */
@@ -70,10 +71,6 @@ public record Accepted(List<String> findings, List<String> against, String text,
 
     public boolean coversStep(String step) {
         return against.isEmpty() || against.contains(step);
-    }
-
-    static String inOneLine(String words) {
-        return words.strip().replaceAll("\\s+", " ");
     }
 
     /** As an entry of the list {@code accept}. */

@@ -1,6 +1,7 @@
 package io.nonet.pipeline.internal.repository;
 
 import io.nonet.jobs.internal.model.Obstacle;
+import io.nonet.support.internal.MessageText;
 import io.nonet.trial.internal.finding.FindingType;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,7 +56,7 @@ public final class Reasons {
         Matcher place = PLACE.matcher(reason.statement());
         boolean isOfParser = place.find();
         String rest = reason.statement().substring(isOfParser ? place.end() : 0);
-        return Accepted.inOneLine(rest.lines().findFirst().orElse(""))
+        return MessageText.oneLine(rest.lines().findFirst().orElse(""))
                 .replaceFirst(isOfParser ? AFTER_PARSER_ERROR : AFTER_FIRST_CLAUSE, "")
                 .replaceFirst(LONGEST_EXCERPT, "$1");
     }

@@ -5,8 +5,8 @@ import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.scenarios.workload.Substitutes;
+import io.nonet.support.internal.MessageText;
 import io.nonet.trial.internal.round.Findings;
-import io.nonet.trial.internal.round.Phrases;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -53,7 +53,7 @@ public final class DryRunNotes {
     /** Empty unless a run of the file undoes what has scaled a group. */
     public static Optional<String> scaledCount(GroupBlock group) {
         return Optional.of("each run of the file sets group " + group.name() + " back to "
-                        + Phrases.count(group.count(), "instance")
+                        + MessageText.count(group.count(), "instance")
                         + ", whatever it was scaled to; remove its count, or use nomad job run -preserve-counts")
                 .filter(any -> group.overridesScaling());
     }

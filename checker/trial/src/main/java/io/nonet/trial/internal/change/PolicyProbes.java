@@ -1,10 +1,11 @@
 package io.nonet.trial.internal.change;
 
+import static io.nonet.client.internal.JsonNodes.valuesOf;
 import static io.nonet.trial.internal.change.PolicyProbes.ANY_ANSWER;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.ApiAnswer;
 import io.nonet.client.HttpApi;
+import io.nonet.client.internal.Json;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Parallel;
 import java.util.ArrayList;
@@ -51,7 +52,7 @@ final class PolicyProbes {
     /** Returns how each request is answered under each policy, by a description of both. */
     Map<String, String> answers() {
         Map<String, String> answers = new ConcurrentHashMap<>();
-        each(cluster.nomad().api(), policy -> askNomad(policy.path("Name").asText(), answers));
+        each(cluster.nomad().api(), policy -> askNomad(policy.name(), answers));
         if (cluster.topology().hasConsul()) {
             each(cluster.consul().api(), policy -> askConsul(policy, answers));
         }
@@ -59,9 +60,9 @@ final class PolicyProbes {
     }
 
     /** Runs an action for each of the user's policies, of which there are none without ACLs. */
-    private static void each(HttpApi operator, Consumer<JsonNode> action) {
-        each(operator.get("/v1/acl/policies").accepting(400, 401).send(), policy -> {
-            if (!policy.path("Name").asText().matches("nonet-.*|global-management|builtin/.*")) {
+    private static void each(HttpApi operator, Consumer<Policy> action) {
+        each(operator.get("/v1/acl/policies").accepting(400, 401).send(), Policy.class, policy -> {
+            if (!policy.name().matches("nonet-.*|global-management|builtin/.*")) {
                 action.accept(policy);
             }
         });
@@ -124,9 +125,9 @@ final class PolicyProbes {
         return "got " + answer.status() + words;
     }
 
-    private void askConsul(JsonNode policy, Map<String, String> answers) {
+    private void askConsul(Policy policy, Map<String, String> answers) {
         HttpApi operator = cluster.consul().api();
-        String id = policy.path("ID").asText();
+        String id = policy.id();
         String token = token(
                 "consul " + id,
                 () -> operator.put("/v1/acl/token")
@@ -152,21 +153,23 @@ final class PolicyProbes {
                     .json(asked)
                     .accepting(ANY_ANSWER)
                     .send();
-            List<String> allowed = new ArrayList<>();
-            if (answer.status() == 200) {
-                answer.json().forEach(one -> {
-                    if (one.path("Allow").asBoolean()) {
-                        allowed.add(one.path("Resource").asText() + ":"
-                                + one.path("Access").asText());
-                    }
-                });
-            }
             answers.put(
-                    "Consul's ACL policy " + policy.path("Name").asText()
-                            + (name.isEmpty() ? "" : ", for " + name + ","),
-                    answer.status() == 200 ? "allowed " + allowed : outcome(answer));
+                    "Consul's ACL policy " + policy.name() + (name.isEmpty() ? "" : ", for " + name + ","),
+                    answer.status() == 200 ? "allowed " + allowed(answer) : outcome(answer));
         }
     }
+
+    private static List<String> allowed(ApiAnswer answer) {
+        return Stream.of(Json.convert(answer.json(), Permission[].class))
+                .filter(Permission::allow)
+                .map(one -> one.resource() + ":" + one.access())
+                .toList();
+    }
+
+    private record Permission(String resource, String access, boolean allow) {}
+
+    /** @param id empty in Nomad, which knows a policy by its name */
+    private record Policy(String id, String name) {}
 
     private static List<String> names(String rules, String usual) {
         TreeSet<String> names = new TreeSet<>(List.of(usual));
@@ -183,11 +186,12 @@ final class PolicyProbes {
     }
 
     /** Runs an action for each element of a list, and for none if the agent has refused. */
-    static void each(ApiAnswer list, Consumer<JsonNode> action) {
-        List<JsonNode> items = new ArrayList<>();
+    static <T> void each(ApiAnswer list, Class<T> type, Consumer<T> action) {
         if (list.status() == 200) {
-            list.json().forEach(items::add);
+            Parallel.forEach(
+                    AT_ONCE,
+                    valuesOf(list.json()).map(item -> Json.convert(item, type)).toList(),
+                    action);
         }
-        Parallel.forEach(AT_ONCE, items, action);
     }
 }

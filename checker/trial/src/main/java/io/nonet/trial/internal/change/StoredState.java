@@ -1,12 +1,15 @@
 package io.nonet.trial.internal.change;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.ApiAnswer;
 import io.nonet.client.ClientException;
 import io.nonet.client.HttpApi;
 import io.nonet.client.internal.Json;
+import io.nonet.client.nomad.JobStub;
+import io.nonet.client.nomad.VariableStub;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.internal.Parallel;
@@ -179,30 +182,28 @@ public final class StoredState {
         }
         HttpApi nomad = cluster.nomad().api();
         PolicyProbes.each(
-                nomad.get("/v1/vars").query("namespace", "*").accepting(404).send(), variable -> {
-                    String namespace = variable.path("Namespace").asText();
+                nomad.get("/v1/vars").query("namespace", "*").accepting(404).send(), VariableStub.class, variable -> {
+                    String namespace = variable.namespace();
                     ApiAnswer answer = nomad.withQuery("namespace", namespace)
-                            .get("/v1/var/{+path}", variable.path("Path").asText())
+                            .get("/v1/var/{+path}", variable.path())
                             .accepting(PolicyProbes.ANY_ANSWER)
                             .send();
                     state.put(
-                            "Nomad's variable " + variable.path("Path").asText() + in(namespace),
+                            "Nomad's variable " + variable.path() + in(namespace),
                             answer.status() == 200
                                     ? "#" + answer.json().path("Items").hashCode()
                                     : "cannot be read");
                     if (answer.status() == 200) {
                         state.put(
-                                "Nomad's variable " + variable.path("Path").asText() + in(namespace) + WriteProbes.AGAIN
-                                        + ",",
+                                "Nomad's variable " + variable.path() + in(namespace) + WriteProbes.AGAIN + ",",
                                 writes.askNomad(answer.json()));
                     }
                 });
-        PolicyProbes.each(nomad.get("/v1/jobs").query("namespace", "*").send(), job -> {
-            String id = job.path("ID").asText();
-            if (!ownJobs.contains(id) && job.path("ParentID").asText().isEmpty()) {
+        PolicyProbes.each(nomad.get("/v1/jobs").query("namespace", "*").send(), JobStub.class, job -> {
+            String id = job.id();
+            if (!ownJobs.contains(id) && job.parentId().isEmpty()) {
                 state.put(
-                        "The job " + id + in(job.path("Namespace").asText()),
-                        plan(nomad.withQuery("namespace", job.path("Namespace").asText()), id));
+                        "The job " + id + in(job.namespace()), plan(nomad.withQuery("namespace", job.namespace()), id));
             }
         });
         state.putAll(policies.answers());
@@ -247,6 +248,7 @@ public final class StoredState {
                     consul.get("/v1/config/" + kind)
                             .accepting(PolicyProbes.ANY_ANSWER)
                             .send(),
+                    JsonNode.class,
                     entry -> state.put(
                             "Consul's configuration entry " + kind + " "
                                     + entry.path("Name").asText(),

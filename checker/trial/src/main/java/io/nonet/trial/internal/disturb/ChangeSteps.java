@@ -5,6 +5,7 @@ import io.nonet.cluster.NotReadyException;
 import io.nonet.cluster.internal.AgentTimers;
 import io.nonet.cluster.internal.running.AgentSystem;
 import io.nonet.cluster.internal.running.ReadinessCheck;
+import io.nonet.support.internal.MessageText;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
@@ -289,7 +290,7 @@ final class ChangeSteps {
 
     void compareState() {
         take(
-                "compare " + Phrases.count(rehearsal.state.size(), "stored item") + " with those from before",
+                "compare " + MessageText.count(rehearsal.state.size(), "stored item") + " with those from before",
                 () -> context.waits
                         .until("the state is as it was", TO_SETTLE, this::differences)
                         .flatMap(found -> found.startsWith("Consul's service ")

@@ -12,6 +12,7 @@ import io.nonet.observe.Observation.NodeState;
 import io.nonet.observe.Observation.State;
 import io.nonet.observe.internal.Repair;
 import io.nonet.scenarios.workload.Polling;
+import io.nonet.support.internal.MessageText;
 import io.nonet.topology.NodeSpec;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.jobs.Waits;
@@ -76,7 +77,7 @@ final class ClientDrain {
                                 && node.schedulingEligibility().equals("ineligible"))
                         .isPresent()));
         context.notes.tookEffect(
-                client.name() + " was drained while it ran " + Phrases.count(there.size(), "allocation"));
+                client.name() + " was drained while it ran " + MessageText.count(there.size(), "allocation"));
     }
 
     /** @param circumstances runs the beginning of the drain, such as under a fault */

@@ -7,6 +7,7 @@ import io.nonet.jobs.internal.model.RestartBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.steps.Task;
 import io.nonet.scenarios.workload.Polling;
+import io.nonet.support.internal.MessageText;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.jobs.Waits;
@@ -89,7 +90,7 @@ final class CrashingTask implements DisturbanceAction {
             isUsedUp = kill(context, first.reload());
             crashes++;
         }
-        context.notes.tookEffect(first.description() + " got SIGKILL " + Phrases.count(crashes, "time"));
+        context.notes.tookEffect(first.description() + " got SIGKILL " + MessageText.count(crashes, "time"));
         boolean isGone = isUsedUp
                 && restart.fails()
                 && !isReplaced

@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.disturb;
 
 import io.nonet.client.nomad.JobPlan;
-import io.nonet.trial.internal.round.Phrases;
+import io.nonet.support.internal.MessageText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +52,6 @@ final class PlanWords {
     }
 
     private static String instances(long number) {
-        return Phrases.count(number, "instance");
+        return MessageText.count(number, "instance");
     }
 }

@@ -6,6 +6,7 @@ import io.nonet.jobs.internal.model.Origin;
 import io.nonet.jobs.internal.parse.JobParser;
 import io.nonet.jobs.internal.prepare.AdaptedJob;
 import io.nonet.jobs.internal.prepare.JobAdapter;
+import io.nonet.jobs.internal.running.TaskCauses;
 import io.nonet.junit.internal.FailureWords;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
@@ -15,7 +16,6 @@ import io.nonet.topology.Topology;
 import io.nonet.trial.internal.jobs.StartBlockerWatch;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.jobs.TrialJobs;
-import io.nonet.trial.internal.observe.TaskOutput;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -72,7 +72,7 @@ record SchedulingProbe(RunningCluster cluster, Topology next, List<AdaptedJob> a
             if (problem.isPresent()) {
                 String why = job.running.allocations().stream()
                         .filter(update::runs)
-                        .flatMap(one -> TaskOutput.whyFailed(job.running, one).stream())
+                        .flatMap(one -> TaskCauses.whyFailed(job.running, one).stream())
                         .findFirst()
                         .map("\n"::concat)
                         .orElse("");

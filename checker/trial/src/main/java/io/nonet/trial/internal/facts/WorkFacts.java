@@ -3,8 +3,8 @@ package io.nonet.trial.internal.facts;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.jobs.internal.model.EventType;
 import io.nonet.jobs.internal.model.TaskBlock;
+import io.nonet.support.internal.MessageText;
 import io.nonet.trial.internal.round.Kind;
-import io.nonet.trial.internal.round.Phrases;
 import java.util.Collections;
 import java.util.List;
 
@@ -42,7 +42,7 @@ public record WorkFacts(GroupFacts owner, TaskEvents events, long begun, long fi
     }
 
     public String summary() {
-        return "The work of " + owner.group + " was begun " + Phrases.count(begun, "time") + " and finished "
-                + Phrases.count(finished, "time") + "; its count is " + count() + ".";
+        return "The work of " + owner.group + " was begun " + MessageText.count(begun, "time") + " and finished "
+                + MessageText.count(finished, "time") + "; its count is " + count() + ".";
     }
 }

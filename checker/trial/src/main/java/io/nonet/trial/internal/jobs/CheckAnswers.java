@@ -5,7 +5,7 @@ import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.running.SubmittedJob;
-import io.nonet.trial.internal.round.Phrases;
+import io.nonet.support.internal.MessageText;
 import io.nonet.trial.internal.start.CheckAnswer;
 import java.time.Duration;
 import java.util.Comparator;
@@ -108,8 +108,8 @@ public final class CheckAnswers {
     private static String oneLine(SubmittedJob job, String output) {
         String text = job.cluster().timeline().redaction().apply(output);
         String withoutTags = text.replaceAll("(?is)<head>.*?</head>|</?[a-z!][^<>]*>", " ");
-        return Phrases.shortened(
-                withoutTags.replaceAll("\\s+", " ").strip().replaceFirst(" Output:$", ", without a body"), LONGEST);
+        return MessageText.shortened(
+                MessageText.oneLine(withoutTags).replaceFirst(" Output:$", ", without a body"), LONGEST);
     }
 
     /** A line for each, which begins with a line break. */

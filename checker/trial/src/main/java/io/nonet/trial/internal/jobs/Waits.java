@@ -7,7 +7,7 @@ import io.nonet.junit.internal.FailureWords;
 import io.nonet.observe.Observation.LogLine;
 import io.nonet.observe.Timeline;
 import io.nonet.scenarios.workload.Polling;
-import io.nonet.trial.internal.round.Phrases;
+import io.nonet.support.internal.MessageText;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -163,7 +163,7 @@ public record Waits(Timeline timeline) {
                 String redacted = unanswered
                         ? "an agent does not answer yet"
                         : timeline.redaction().apply(missing);
-                timeline.record(new LogLine("nonet", "wait", Phrases.shortened(redacted, LONGEST_REPORT)));
+                timeline.record(new LogLine("nonet", "wait", MessageText.shortened(redacted, LONGEST_REPORT)));
             }
             return false;
         }

@@ -59,8 +59,7 @@ public record Dependency(Group caller, String service, boolean wasSeen) {
             candidates(caller, jobs.groups()).forEach(service -> {
                 boolean wasSeen = !Collections.disjoint(
                         targets,
-                        instances.computeIfAbsent(
-                                service.name(), new ServiceCatalog(cluster, machines, systems)::instances));
+                        instances.computeIfAbsent(service.name(), new ServiceCatalog(cluster, systems)::instances));
                 if (wasSeen || caller.block().lookups().stream().anyMatch(lookup -> service.isFoundBy(lookup))) {
                     found.add(new Dependency(caller, service.name(), wasSeen));
                 }

@@ -30,7 +30,7 @@ public final class StartReader {
         Map<String, TaskLog> logs = new HashMap<>();
         newest.taskStates().forEach((task, state) -> {
             if (EventType.STARTED.isIn(state)) {
-                logs.put(task, TaskOutput.log(job.running, newest, task));
+                logs.put(task, TaskLogReader.log(job.running, newest, task));
             }
         });
         if (!newest.isRunning()) {

@@ -2,10 +2,10 @@ package io.nonet.trial.internal.round;
 
 import io.nonet.client.nomad.Allocation;
 import io.nonet.observe.Observation.JobTried;
+import io.nonet.support.internal.MessageText;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Locale;
-import java.util.stream.Collectors;
 
 /** Formats the numbers, times and names in the sentences of a test result. */
 public final class Phrases {
@@ -23,24 +23,14 @@ public final class Phrases {
         return time.toSeconds() < 120 ? time.toSeconds() + " s" : Math.round(time.toSeconds() / 60.0) + " min";
     }
 
-    /** Returns a text such as {@code 1 file} or {@code 2 files}. */
-    public static String count(long number, String noun) {
-        return number + " " + noun + (number == 1 ? "" : "s");
-    }
-
-    /** The first three, and how many more there are. */
+    /** The first few, and how many more there are. */
     public static String some(Collection<String> names) {
-        String first = names.stream().limit(MOST_LISTED).collect(Collectors.joining(", "));
-        return names.size() > MOST_LISTED ? first + " and " + (names.size() - MOST_LISTED) + " more" : first;
-    }
-
-    public static String shortened(String text, int length) {
-        return text.length() <= length ? text : text.substring(0, length) + "…";
+        return MessageText.some(names, MOST_LISTED);
     }
 
     /** The beginning of what a program has said. */
     public static String quote(String text) {
-        return shortened(text, LONGEST_QUOTE);
+        return MessageText.shortened(text, LONGEST_QUOTE);
     }
 
     public static String sentence(String words) {

@@ -2,6 +2,7 @@ package io.nonet.trial.internal.round;
 
 import io.nonet.jobs.internal.relay.Relay;
 import io.nonet.scenarios.workload.Answered;
+import io.nonet.support.internal.MessageText;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -136,7 +137,7 @@ public record Requests(ServiceProbe probe, List<Answered> all, long from, long t
         List<Answered> failed = late.stream().filter(Answered::isFailure).toList();
         return Optional.of(
                 failed.isEmpty()
-                        ? probe + ": only " + Phrases.count(answers, "answer") + " so far"
+                        ? probe + ": only " + MessageText.count(answers, "answer") + " so far"
                         : "%s: %d of the last %d requests failed, the last %s"
                                 .formatted(probe, failed.size(), late.size(), words(failed.getLast())));
     }

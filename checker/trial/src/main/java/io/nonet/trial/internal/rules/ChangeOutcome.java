@@ -9,10 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/**
- * A {@link Rule} of the verdict on a job that {@code nonet try} has disturbed. It tells what a rehearsal has done and found. What the jobs
- * do wrong without the change does not count against it.
- */
+/** Tells what a rehearsal has done and found. What the jobs do wrong without the change does not count against it. */
 final class ChangeOutcome implements Rule<JobFacts> {
     /** These gaps follow from the job file, and a rehearsal gives no verdict on that. */
     private static final List<FindingType> OF_THE_JOB = List.of(

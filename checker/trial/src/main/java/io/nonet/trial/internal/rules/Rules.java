@@ -11,10 +11,8 @@ import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.facts.JobFacts;
 import io.nonet.trial.internal.facts.ObservationFacts;
 import io.nonet.trial.internal.facts.RoundFacts;
-import io.nonet.trial.internal.facts.ServiceFacts;
 import io.nonet.trial.internal.facts.StoreFacts;
 import io.nonet.trial.internal.facts.Symptoms;
-import io.nonet.trial.internal.facts.TaskFacts;
 import io.nonet.trial.internal.facts.WorkFacts;
 import io.nonet.trial.internal.finding.FindingType;
 import io.nonet.trial.internal.round.Group;
@@ -24,155 +22,125 @@ import java.util.stream.Stream;
 /** Lists each {@link Rule} by which a job is judged after a disturbance, in the order of their findings. {@link #ALL} puts the parts together. */
 public final class Rules {
     private static final Rule<ObservationFacts> OBSERVATION = all(
-            new DisturbanceNote(),
-            new NoReplacement(),
-            new StuckDrain(),
-            new StuckUpdate(),
-            new CanaryTraffic(),
-            new StoppedWithoutDelay(),
-            new ChangedPort(),
-            new RemovedService(),
-            new TemplateGaveUp(),
-            new NeedsConsul(),
-            new NoToken(),
-            new Hang(),
-            new RestartLoop(),
-            new MissingArtifact(),
-            new NomadGivesUp(),
-            new RestartPolicy(),
-            new MissedLaunch(),
-            new DependencyFailure());
+            new RoundNotes.DisturbanceNote(),
+            new RecoveryRules.NoReplacement(),
+            new RecoveryRules.StuckDrain(),
+            new RolloutRules.StuckUpdate(),
+            new RolloutRules.CanaryTraffic(),
+            new RolloutRules.StoppedWithoutDelay(),
+            new RolloutRules.ChangedPort(),
+            new RolloutRules.RemovedService(),
+            new DependencyRules.TemplateGaveUp(),
+            new DependencyRules.NeedsConsul(),
+            new DependencyRules.NoToken(),
+            new RestartRules.Hang(),
+            new RestartRules.RestartLoop(),
+            new DependencyRules.MissingArtifact(),
+            new RestartRules.NomadGivesUp(),
+            new RestartRules.RestartPolicy(),
+            new BatchRules.MissedLaunch(),
+            new DependencyRules.DependencyFailure());
 
     /** A round of an earlier release has findings in place of observations. */
     private static final Rule<JobFacts> OBSERVATIONS = all(
             (job, report) -> job.record.findings().forEach(report::add),
             each(ObservationFacts::observations, OBSERVATION));
 
-    private static final Rule<ServiceFacts> SERVICE = all(
-            new NoWrites(),
-            new KeptConnections(),
-            new Retry(),
-            new NotBack(),
-            new FailedRequests(),
-            new Outage(),
-            new UnreadyInstance(),
-            new TooFewRequests());
-
-    private static final Rule<GroupFacts> BATCH_GROUP =
-            all(new NotHit(), each(WorkFacts::of, all(new WorkLost(), new WorkRepeated(), new WorkFinished())));
+    private static final Rule<GroupFacts> BATCH_GROUP = all(
+            new RoundNotes.NotHit(),
+            each(
+                    WorkFacts::of,
+                    all(new BatchRules.WorkLost(), new BatchRules.WorkRepeated(), new BatchRules.WorkFinished())));
 
     private static final Rule<GroupFacts> SERVICE_GROUP = all(
-            new NoHealthyInstance(),
-            new CannotRestart(),
-            new InterruptedStart(),
-            new FileNotes(),
-            new NotHit(),
-            new LostWrites(),
-            new LostFiles(),
-            new UnusedVolume(),
-            new WritesAtStop(),
-            new UnmountedVolume(),
-            new IgnoredStopSignal(),
-            new TwoAtOnce());
+            new RecoveryRules.NoHealthyInstance(),
+            new RestartRules.CannotRestart(),
+            new CheckRules.InterruptedStart(),
+            new RoundNotes.FileNotes(),
+            new RoundNotes.NotHit(),
+            new DataRules.LostWrites(),
+            new DataRules.LostFiles(),
+            new DataRules.UnusedVolume(),
+            new DataRules.WritesAtStop(),
+            new DataRules.UnmountedVolume(),
+            new StopRules.IgnoredStopSignal(),
+            new RecoveryRules.TwoAtOnce());
 
     static final Rule<JobFacts> FAILURES = all(
             OBSERVATIONS,
             new ChangeOutcome(),
-            new Unhealthy(),
-            each(job -> job.releases, all(new HarmfulRelease(), new ReleaseOutcome())),
-            each(job -> job.services, SERVICE),
-            new FailedPhases(),
+            new RecoveryRules.Unhealthy(),
+            each(job -> job.releases, all(new RolloutRules.HarmfulRelease(), new RolloutRules.ReleaseOutcome())),
+            each(job -> job.services, RequestRules.ALL),
+            new RolloutRules.FailedPhases(),
             when((job, report) -> job.record.isBatch(), eachGroup(BATCH_GROUP)),
             when((job, report) -> !job.record.isBatch(), eachGroup(SERVICE_GROUP)),
-            new FailedCheck(),
-            new NeedlessReplacement(Rules::wasSeenToFail),
-            new DuplicateName(Rules::hasFailedMidway),
-            new SlowPowerOn(),
-            new LeftOver());
-
-    static final Rule<TaskFacts> TASK_CAUSES = all(
-            new TemplateRestart(),
-            new CheckRestart(),
-            new VaultLogin(),
-            new StaleLease(),
-            new ChangeScript(),
-            new EndedBySignal(),
-            new PortTaken(),
-            new OutOfMemory(),
-            new TaskEnded(),
-            new NotRestarted());
+            new CheckRules.FailedCheck(),
+            new RecoveryRules.NeedlessReplacement(Rules::wasSeenToFail),
+            new RecoveryRules.DuplicateName(Rules::hasFailedMidway),
+            new RecoveryRules.SlowPowerOn(),
+            new RecoveryRules.LeftOver());
 
     private static final Rule<GroupFacts> CAUSES = all(
-            each(group -> List.of(group.tasks), TASK_CAUSES),
+            each(group -> List.of(group.tasks), TaskEndCauses.ALL),
             // After TaskEnded.
-            new KilledInShutdown(),
-            new StoppedOnReconnect(),
-            new StaleRegistration(),
-            new NotPreparedAgain(),
-            new UncheckedLookup(),
-            new GroupsOnOneClient(),
-            new SystemUpdate(),
-            new StaleTemplate(),
-            new EarlyCheck(),
-            new GroupsUpdatedTogether(),
-            new BrokenByPrestart(),
-            new NoWayBack(),
-            each(
-                    StoreFacts::of,
-                    all(
-                            new StaleReplica(),
-                            new VolumeUsedTwice(),
-                            new SplitBrain(),
-                            new UnsharedData(),
-                            new OneWriter(),
-                            new NoQuorum())),
+            new TaskEndCauses.KilledInShutdown(),
+            new StopRules.StoppedOnReconnect(),
+            new CheckRules.StaleRegistration(),
+            new RestartRules.NotPreparedAgain(),
+            new CheckRules.UncheckedLookup(),
+            new ClientRules.GroupsOnOneClient(),
+            new UpdateCauses.SystemUpdate(),
+            new TemplateRules.StaleTemplate(),
+            new CheckRules.EarlyCheck(),
+            new UpdateCauses.GroupsUpdatedTogether(),
+            new UpdateCauses.BrokenByPrestart(),
+            new UpdateCauses.NoWayBack(),
+            each(StoreFacts::of, StoreCauses.ALL),
             // After StaleReplica.
-            new OldPrimaryAddress(),
-            new StoppedFirst(),
-            new CutOff(),
-            new MovedMount(),
-            new NoLastingStorage(),
+            new StoreCauses.OldPrimaryAddress(),
+            new StopRules.StoppedFirst(),
+            new StopRules.CutOff(),
+            new DataLossCauses.MovedMount(),
+            new DataLossCauses.NoLastingStorage(),
             // These two hold only if no rule above has found a cause.
-            new UnsavedWrites(),
-            new WeakCheck(),
-            new NothingMounted());
-
-    static final Rule<Symptoms> SETTINGS = all(
-            new NoShutdownDelay(),
-            new OneDatacenter(),
-            new ShortKillTimeout(),
-            new NoCanary(),
-            new ParallelUpdate(),
-            new LimitedReschedule(),
-            new OneClient(),
-            new SecondInstance(),
-            new NoCheck(),
-            new ShortStagger());
+            new DataLossCauses.UnsavedWrites(),
+            new CheckRules.WeakCheck(),
+            new DataLossCauses.NothingMounted());
 
     /** Not for a batch job: only its owner knows whether its work may be repeated. */
     private static final Rule<GroupFacts> ADVICE = all(
-            new ReleaseSettings(),
-            ifFailed(all(new LimitedRestarts(), each(group -> List.of(Symptoms.of(group)), SETTINGS))),
-            unlessFailed(all(new LuckyStop(), new LuckyRestart())));
+            new SettingsRules.ReleaseSettings(),
+            ifFailed(all(
+                    new RestartRules.LimitedRestarts(), each(group -> List.of(Symptoms.of(group)), SettingsRules.ALL))),
+            unlessFailed(all(new StopRules.LuckyStop(), new TemplateRules.LuckyRestart())));
 
     private static final Rule<JobFacts> ALL = all(
             FAILURES,
             eachGroup(all(
                     ifFailed(CAUSES),
-                    unlessFailed(
-                            all(new UnprovenData(), new YoungAllocation(), new PollingBalancer(), new SpareClient())),
+                    unlessFailed(all(
+                            new DataRules.UnprovenData(),
+                            new CheckRules.YoungAllocation(),
+                            new StopRules.PollingBalancer(),
+                            new ClientRules.SpareClient())),
                     when((group, report) -> !group.job.isBatch(), ADVICE),
-                    each(Downtime::of, all(new DowntimeParts(), new LongTimers())))),
-            when((job, report) -> !report.isExplained(), eachGroup(all(new OnlyInstance(), new LastEvent()))),
-            eachGroup(all(new Pinned(), new OtherVersion(), unlessFailed(new VersionNotNamed()))),
-            new OldFile(),
-            new MadeUpValue(),
-            ifFailed(new ImagePull()),
-            ifFailed(new ClusterTrouble(FAILURES)),
-            ifFailed(all(new SingleDowntime(FAILURES), eachGroup(new NoSecondInstance()))),
-            ifPassing(new MissingService()),
-            ifPassing(all(new WorkNotChecked(), new NotChecked())),
-            ifPassing(eachGroup(new UnansweredService())),
+                    each(Downtime::of, all(new DowntimeRules.DowntimeParts(), new DowntimeRules.LongTimers())))),
+            when(
+                    (job, report) -> !report.isExplained(),
+                    eachGroup(all(new DowntimeRules.OnlyInstance(), new DowntimeRules.LastEvent()))),
+            eachGroup(all(
+                    new ClientRules.Pinned(),
+                    new VersionRules.OtherVersion(),
+                    unlessFailed(new VersionRules.VersionNotNamed()))),
+            new Excuses.OldFile(),
+            new Excuses.MadeUpValue(),
+            ifFailed(new Excuses.ImagePull()),
+            ifFailed(new Excuses.ClusterTrouble(FAILURES)),
+            ifFailed(all(new DowntimeRules.SingleDowntime(FAILURES), eachGroup(new DowntimeRules.NoSecondInstance()))),
+            ifPassing(new GapRules.MissingService()),
+            ifPassing(all(new GapRules.WorkNotChecked(), new GapRules.NotChecked())),
+            ifPassing(eachGroup(new GapRules.UnansweredService())),
             when(
                     (job, report) -> job.record.substitutes().standIns(),
                     (job, report) -> report.add(FindingType.STAND_INS, "Stand-ins ran in place of the tasks.")));
@@ -193,8 +161,10 @@ public final class Rules {
     }
 
     public static Stream<Group> advisedASecond(JobFacts job) {
-        List<Advice> advice = check(job).adviceOf(SecondInstance.class);
-        return job.groups.stream().map(one -> one.group).filter(group -> advice.contains(SecondInstance.advice(group)));
+        List<Advice> advice = check(job).adviceOf(SettingsRules.SecondInstance.class);
+        return job.groups.stream()
+                .map(one -> one.group)
+                .filter(group -> advice.contains(SettingsRules.SecondInstance.advice(group)));
     }
 
     private static Rule<JobFacts> eachGroup(Rule<GroupFacts> rule) {

@@ -31,7 +31,7 @@ public final class WithoutRound {
         for (Group group : groups) {
             readings.forEach((probe, writes) -> {
                 if (probe.reaches(group) && !limits.caches().contains(probe.service())) {
-                    LostWrites.loss(probe, writes)
+                    DataRules.LostWrites.loss(probe, writes)
                             .ifPresent(loss -> found.add(Findings.at(groups, group.origin(), loss)));
                 }
             });
@@ -48,7 +48,7 @@ public final class WithoutRound {
                 .filter(group -> !group.services().isEmpty() && !job.isBatch())
                 .flatMap(group -> Stream.of(DisturbanceEffect.DRAINS, DisturbanceEffect.UPDATES)
                         .map(effect -> supposed(job, group, effect, members.instancesLike(group))))
-                .flatMap(symptoms -> Report.of(Rules.SETTINGS, symptoms).advice().stream())
+                .flatMap(symptoms -> Report.of(SettingsRules.ALL, symptoms).advice().stream())
                 // The later sentences tell what was seen.
                 .map(one -> new Advice(
                         one.stanza(),

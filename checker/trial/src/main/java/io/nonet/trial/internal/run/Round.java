@@ -24,7 +24,7 @@ import io.nonet.trial.internal.observe.ClusterWatch;
 import io.nonet.trial.internal.observe.JobWatch;
 import io.nonet.trial.internal.observe.LaunchWatch;
 import io.nonet.trial.internal.observe.Leftovers;
-import io.nonet.trial.internal.observe.TaskOutput;
+import io.nonet.trial.internal.observe.TaskLogReader;
 import io.nonet.trial.internal.round.CheckRecord;
 import io.nonet.trial.internal.round.Disk;
 import io.nonet.trial.internal.round.DiskRecord;
@@ -292,7 +292,7 @@ final class Round {
                     healthy.stream().anyMatch(group::has),
                     watch.down.of(group),
                     watch.copies(group),
-                    TaskOutput.ofFirstEnd(job.running, TaskEvents.since(group, own, seen)),
+                    TaskLogReader.ofFirstEnd(job.running, TaskEvents.since(group, own, seen)),
                     disks(group)));
         }
         return groups;

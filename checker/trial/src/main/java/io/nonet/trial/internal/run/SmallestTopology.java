@@ -4,6 +4,7 @@ import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.model.JobReader;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.scenarios.trial.Disturbance;
+import io.nonet.support.internal.MessageText;
 import io.nonet.topology.Driver;
 import io.nonet.topology.NodeGroup;
 import io.nonet.topology.Role;
@@ -11,7 +12,6 @@ import io.nonet.topology.Topology;
 import io.nonet.trial.internal.disturb.DisturbanceAction;
 import io.nonet.trial.internal.disturb.DisturbanceActions;
 import io.nonet.trial.internal.disturb.NodeNeeds;
-import io.nonet.trial.internal.round.Phrases;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -84,11 +84,11 @@ public final class SmallestTopology {
     /** Returns a text such as {@code 4 nodes (1 server, 3 clients)}. */
     static String words(Topology topology) {
         String servers = !topology.hasConsul() || topology.consulServers().equals(topology.nomadServers())
-                ? Phrases.count(topology.nomadServers().size(), "server")
-                : Phrases.count(topology.consulServers().size(), "Consul server") + ", "
-                        + Phrases.count(topology.nomadServers().size(), "Nomad server");
-        return Phrases.count(topology.nodes().size(), "node") + " (" + servers + ", "
-                + Phrases.count(topology.nomadClients().size(), "client")
+                ? MessageText.count(topology.nomadServers().size(), "server")
+                : MessageText.count(topology.consulServers().size(), "Consul server") + ", "
+                        + MessageText.count(topology.nomadServers().size(), "Nomad server");
+        return MessageText.count(topology.nodes().size(), "node") + " (" + servers + ", "
+                + MessageText.count(topology.nomadClients().size(), "client")
                 + (topology.nomadClients(Driver.DOCKER).isEmpty() ? " without Docker" : "") + ")";
     }
 }

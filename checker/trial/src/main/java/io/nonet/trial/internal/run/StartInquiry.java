@@ -10,6 +10,7 @@ import io.nonet.observe.Observation.Diagnosed;
 import io.nonet.observe.Redaction;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.internal.Notes;
+import io.nonet.support.internal.MessageText;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.jobs.Waits;
@@ -171,7 +172,7 @@ final class StartInquiry implements TrialJobs.StartObserver {
     }
 
     private String fileName(String name) {
-        return Phrases.shortened(timeline.redaction().apply(name), 60).replaceAll("[^\\w-]", "_");
+        return MessageText.shortened(timeline.redaction().apply(name), 60).replaceAll("[^\\w-]", "_");
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.nonet.trial.internal.start;
 
 import io.nonet.jobs.internal.model.Origin;
 import io.nonet.observe.Advice;
+import io.nonet.support.internal.MessageText;
 import io.nonet.trial.internal.finding.FindingType;
 import java.util.List;
 import java.util.Optional;
@@ -84,9 +85,6 @@ public record StartCause(
 
     /** Leaves out the middle of a long text, since a wrapped error ends with its root. */
     static String quote(String text) {
-        String line = text.replaceAll("\\s+", " ").strip();
-        return line.length() <= 2 * HALF_A_QUOTE
-                ? line
-                : line.substring(0, HALF_A_QUOTE) + " … " + line.substring(line.length() - HALF_A_QUOTE);
+        return MessageText.withoutMiddle(MessageText.oneLine(text), HALF_A_QUOTE, HALF_A_QUOTE);
     }
 }

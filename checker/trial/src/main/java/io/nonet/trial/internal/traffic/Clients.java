@@ -11,7 +11,8 @@ import io.nonet.jobs.internal.relay.Dialer;
 import io.nonet.jobs.internal.relay.Forwarder;
 import io.nonet.jobs.internal.relay.Relay;
 import io.nonet.jobs.internal.relay.Target;
-import io.nonet.jobs.internal.running.TrafficSender;
+import io.nonet.jobs.internal.running.LoopingSender;
+import io.nonet.jobs.internal.running.Sender;
 import io.nonet.junit.Story;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.internal.NoteType;
@@ -168,11 +169,11 @@ public final class Clients implements AutoCloseable {
                     : pause.multipliedBy(SLOWER);
             starts.put(
                     probe,
-                    () -> Sender.of(TrafficSender.of(
+                    () -> new LoopingSender(
                             probe.service(),
                             Collections.nCopies(PER_PROBE * moreClients(probe, own), throttle.apply(client, own)),
                             own,
-                            timeline)));
+                            timeline));
             resume(probe);
             if (probe.isRequest() && probe.through().isEmpty()) {
                 connectors.put(probe, client);
@@ -294,11 +295,11 @@ public final class Clients implements AutoCloseable {
         withRecords.put(store.probe, store);
         senders.put(
                 store.probe,
-                Sender.of(TrafficSender.of(
+                new LoopingSender(
                         store.probe.service(),
                         Collections.nCopies(clients, store.client(timeline::nanos)),
                         PAUSE.multipliedBy(SLOWER),
-                        timeline)));
+                        timeline));
     }
 
     /** The member of a group that takes the writes of its peers now; empty if there is none, or Nonet cannot tell. */

@@ -8,7 +8,7 @@ import io.nonet.jobs.internal.relay.Dialer;
 import io.nonet.jobs.internal.relay.DialerSockets;
 import io.nonet.jobs.internal.relay.Relay;
 import io.nonet.jobs.internal.relay.Target;
-import io.nonet.jobs.internal.running.TrafficSender;
+import io.nonet.jobs.internal.running.Sender;
 import io.nonet.scenarios.trial.Balancer;
 import io.nonet.scenarios.workload.Answered;
 import io.nonet.trial.internal.round.Requests;
@@ -42,7 +42,7 @@ import nonet.internal.okhttp3.Response;
  * Sends a test request to one instance of a service after the other, each on a new connection, and never repeats one. It accepts any
  * certificate: those of a job are for the names of its real cluster. Safe for use by several threads.
  */
-final class ProbeClient implements TrafficSender.Client, KeptClients.Connector {
+final class ProbeClient implements Sender.Client, KeptClients.Connector {
 
     private static final int LONGEST_BODY = 200;
     private static final int MOST_REDIRECTS = 5;
@@ -98,6 +98,21 @@ final class ProbeClient implements TrafficSender.Client, KeptClients.Connector {
     @Override
     public Answered request(long start) {
         return request(nextTarget.get(), start);
+    }
+
+    /** A client that asks only this instance; without one, its requests fail. */
+    Sender.Client aimedAt(Optional<Target> target) {
+        return new Sender.Client() {
+            @Override
+            public Answered request(long start) {
+                return ProbeClient.this.request(target, start);
+            }
+
+            @Override
+            public String operation() {
+                return ProbeClient.this.operation();
+            }
+        };
     }
 
     /** @param target empty if no instance is listed */

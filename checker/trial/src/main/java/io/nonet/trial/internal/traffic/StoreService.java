@@ -4,11 +4,11 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.nonet.jobs.internal.discovery.Instance;
 import io.nonet.jobs.internal.relay.Target;
-import io.nonet.jobs.internal.running.TrafficSender;
+import io.nonet.jobs.internal.running.Sender;
 import io.nonet.observe.Timeline;
 import io.nonet.scenarios.workload.Answered;
+import io.nonet.support.internal.MessageText;
 import io.nonet.trial.internal.jobs.Waits;
-import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.round.Requests;
 import io.nonet.trial.internal.round.ServiceProbe;
 import io.nonet.trial.internal.round.Writes;
@@ -86,7 +86,7 @@ final class StoreService {
     }
 
     /** A replica gets logins, since it takes no writes. */
-    TrafficSender.Client client(LongSupplier nanos) {
+    Sender.Client client(LongSupplier nanos) {
         if (writer.isPresent()) {
             return writer.get();
         }
@@ -147,7 +147,7 @@ final class StoreService {
         List<Target> targets = listed.get();
         // One that is missing may be the only one that has a record.
         if (targets.size() < expected) {
-            return notRead(targets.size() + " of " + Phrases.count(expected, "instance") + " were healthy");
+            return notRead(targets.size() + " of " + MessageText.count(expected, "instance") + " were healthy");
         }
         try {
             return writes(reading.read(targets.stream().map(way).toList()), Optional.empty());

@@ -5,7 +5,10 @@ import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Machines;
+import io.nonet.jobs.internal.discovery.ConsulDiscovery;
+import io.nonet.jobs.internal.discovery.Discovery;
 import io.nonet.jobs.internal.discovery.Instance;
+import io.nonet.jobs.internal.discovery.NomadDiscovery;
 import io.nonet.jobs.internal.model.Lookup;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.relay.Target;
@@ -148,7 +151,8 @@ final class Targets {
                         nomadOf(lookup.service()),
                         name,
                         instance -> checked.stream().anyMatch(service -> service.hasId(instance.id())))
-                : new ConsulDiscovery(cluster, machines, name, disturbed);
+                : ConsulDiscovery.follow(
+                        cluster.consul(), name, InstanceHealth.of(cluster, machines, disturbed), cluster.timeline());
         closers.accept(discovery::close);
         return discovery;
     }

@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.traffic;
 
 import io.nonet.jobs.internal.relay.Relay;
-import io.nonet.jobs.internal.running.TrafficSender.Client;
+import io.nonet.jobs.internal.running.Sender.Client;
 import io.nonet.scenarios.workload.Answered;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;

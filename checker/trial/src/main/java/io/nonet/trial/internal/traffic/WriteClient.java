@@ -3,7 +3,7 @@ package io.nonet.trial.internal.traffic;
 import static java.util.Objects.requireNonNullElse;
 
 import io.nonet.jobs.internal.relay.Target;
-import io.nonet.jobs.internal.running.TrafficSender;
+import io.nonet.jobs.internal.running.Sender;
 import io.nonet.scenarios.workload.Answered;
 import io.nonet.trial.internal.round.Requests;
 import io.nonet.trial.internal.store.Ledger;
@@ -24,7 +24,7 @@ import java.util.function.Supplier;
  * Writes the numbered test records of a {@link Ledger} to a job's database, each on a new connection. Where all instances take writes, it
  * asks one after the other. Else it stays with the one that does, and looks for another when that fails. Safe for use by several threads.
  */
-final class WriteClient implements TrafficSender.Client, KeptClients.Connector {
+final class WriteClient implements Sender.Client, KeptClients.Connector {
     final Ledger ledger;
 
     private final Function<Target, InetSocketAddress> way;

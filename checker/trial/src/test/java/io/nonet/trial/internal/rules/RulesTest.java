@@ -75,309 +75,341 @@ class RulesTest {
 
     static {
         EXAMPLES.put(
-                DisturbanceNote.class,
+                RoundNotes.DisturbanceNote.class,
                 on -> calm().saw(on ? new JobObservation.Missed("why") : new Launches(0, 0, false)));
         EXAMPLES.put(
-                NoReplacement.class,
+                RecoveryRules.NoReplacement.class,
                 on -> crash().saw(on ? new StillLacking("client", SECOND, "one") : new JobObservation.Missed("why")));
         EXAMPLES.put(
-                StuckDrain.class,
+                RecoveryRules.StuckDrain.class,
                 on -> drain().saw(
                                 on
                                         ? new StillThere("g", "client", SECOND, NONE, NONE)
                                         : new Unmoved("g", 1, "client", NONE)));
         EXAMPLES.put(
-                StuckUpdate.class, on -> update().saw(on ? new UnfinishedUpdate("why", false) : new PromotedByHand()));
+                RolloutRules.StuckUpdate.class,
+                on -> update().saw(on ? new UnfinishedUpdate("why", false) : new PromotedByHand()));
         EXAMPLES.put(
-                CanaryTraffic.class,
+                RolloutRules.CanaryTraffic.class,
                 on -> update().saw(on ? new CanaryRequests("g", 1, 0, Optional.empty()) : new PromotedByHand()));
         EXAMPLES.put(
-                StoppedWithoutDelay.class,
+                RolloutRules.StoppedWithoutDelay.class,
                 on -> update().group(DELAY)
                         .saw(replaces(on ? WEB : WEB + "," + DELAY))
                         .failing(3, 4));
-        EXAMPLES.put(ChangedPort.class, on -> update().saw(replaces(PORT)).group(on ? PORT.replace("80", "81") : PORT));
-        EXAMPLES.put(RemovedService.class, on -> update().saw(replaces(on ? WEB.replace("web", "old") : WEB)));
         EXAMPLES.put(
-                TemplateGaveUp.class, on -> outage().saw(new Retries("Vault", on ? List.of("t") : List.of(), false)));
+                RolloutRules.ChangedPort.class,
+                on -> update().saw(replaces(PORT)).group(on ? PORT.replace("80", "81") : PORT));
         EXAMPLES.put(
-                NeedsConsul.class,
+                RolloutRules.RemovedService.class, on -> update().saw(replaces(on ? WEB.replace("web", "old") : WEB)));
+        EXAMPLES.put(
+                DependencyRules.TemplateGaveUp.class,
+                on -> outage().saw(new Retries("Vault", on ? List.of("t") : List.of(), false)));
+        EXAMPLES.put(
+                DependencyRules.NeedsConsul.class,
                 on -> outage().saw(new WithoutConsul(0, SECOND.toNanos())).failing(on ? 0 : 2, 3));
         EXAMPLES.put(
-                VersionNotNamed.class, on -> (on ? drain() : crash()).mayMeet(LostBehaviour.DRAINED_WORK_IS_REDONE));
-        EXAMPLES.put(NoToken.class, on -> drain().saw(on ? new Sealed(true, false) : new JobObservation.Missed("why")));
+                VersionRules.VersionNotNamed.class,
+                on -> (on ? drain() : crash()).mayMeet(LostBehaviour.DRAINED_WORK_IS_REDONE));
         EXAMPLES.put(
-                Hang.class,
+                DependencyRules.NoToken.class,
+                on -> drain().saw(on ? new Sealed(true, false) : new JobObservation.Missed("why")));
+        EXAMPLES.put(
+                RestartRules.Hang.class,
                 on -> crash().saw(on ? new Hung("g", "t", SECOND, true, false, Optional.empty()) : CRASHED));
-        EXAMPLES.put(MissingArtifact.class, on -> outage().saw(on ? new NoArtifact("g", "t", 0, 1) : CRASHED));
-        EXAMPLES.put(NomadGivesUp.class, on -> crash().saw(new Crashed("g", "t", 3, true, on)));
-        EXAMPLES.put(RestartPolicy.class, on -> crash().saw(new Crashed("g", "t", 3, true, !on)));
-        EXAMPLES.put(MissedLaunch.class, on -> outage().saw(new Launches(on ? 3 : 0, 0, true)));
         EXAMPLES.put(
-                DependencyFailure.class,
+                DependencyRules.MissingArtifact.class,
+                on -> outage().saw(on ? new NoArtifact("g", "t", 0, 1) : CRASHED));
+        EXAMPLES.put(RestartRules.NomadGivesUp.class, on -> crash().saw(new Crashed("g", "t", 3, true, on)));
+        EXAMPLES.put(RestartRules.RestartPolicy.class, on -> crash().saw(new Crashed("g", "t", 3, true, !on)));
+        EXAMPLES.put(BatchRules.MissedLaunch.class, on -> outage().saw(new Launches(on ? 3 : 0, 0, true)));
+        EXAMPLES.put(
+                DependencyRules.DependencyFailure.class,
                 on -> outage().saw(on ? new MissedCalls("g", "db", "why") : new JobObservation.Missed("why")));
         EXAMPLES.put(
-                OtherVersion.class, on -> crash().events("t Killing=Template failed" + (on ? " to send signals" : "")));
+                VersionRules.OtherVersion.class,
+                on -> crash().events("t Killing=Template failed" + (on ? " to send signals" : "")));
         EXAMPLES.put(
-                StaleRegistration.class,
+                CheckRules.StaleRegistration.class,
                 on -> new ExampleRound(Kind.CRASH, DisturbanceEffect.TAKES_CLIENT_AWAY)
                         .group(on ? "'Services':[{'Name':'web','PortLabel':'http'}]" : WEB)
                         .failing(9, 10)
                         .with(Flag.STILL_FAILING, Flag.REPLACED));
-        EXAMPLES.put(Unhealthy.class, on -> crash().with(Flag.UNHEALTHY, on));
-        EXAMPLES.put(HarmfulRelease.class, on -> badRelease().release(Outcome.STOPPED, on ? 2 : 1));
-        EXAMPLES.put(ReleaseOutcome.class, on -> on ? badRelease().release(Outcome.REVERTED, 0) : badRelease());
-        EXAMPLES.put(NoWrites.class, on -> crash().with(Flag.LOGIN_REFUSED, on));
-        EXAMPLES.put(KeptConnections.class, on -> crash().with(Flag.CONNECTION_ENDED, on));
-        EXAMPLES.put(Retry.class, on -> drain().failing(3, on ? 3.05 : 4));
-        EXAMPLES.put(NotBack.class, on -> crash().failing(9, 10).with(Flag.STILL_FAILING, on));
-        EXAMPLES.put(FailedRequests.class, on -> (on ? drain() : crash()).failing(3, 4));
-        EXAMPLES.put(Outage.class, on -> crash().failing(1, on ? 7 : 5));
-        EXAMPLES.put(UnreadyInstance.class, on -> crash().unreadyFor(on ? 5.3 : 4));
-        EXAMPLES.put(TooFewRequests.class, on -> drain().slow(on ? 8 : 2));
-        EXAMPLES.put(FailedPhases.class, on -> update().with(Flag.ROLLOUT).failing(3, on ? 4 : 3));
-        EXAMPLES.put(NotHit.class, on -> crash().with(Flag.SPARED, on));
+        EXAMPLES.put(RecoveryRules.Unhealthy.class, on -> crash().with(Flag.UNHEALTHY, on));
+        EXAMPLES.put(RolloutRules.HarmfulRelease.class, on -> badRelease().release(Outcome.STOPPED, on ? 2 : 1));
         EXAMPLES.put(
-                WorkLost.class, on -> batch().events("t Started, " + (on ? "t Killing, " : "") + "t Terminated=0"));
-        EXAMPLES.put(WorkRepeated.class, on -> batch().events(on ? RUN : "t Started", RUN));
-        EXAMPLES.put(WorkFinished.class, on -> batch().events(on ? "t Started" : RUN, RUN));
-        EXAMPLES.put(NoHealthyInstance.class, on -> (on ? drain() : crash()).with(Flag.NO_REQUESTS, Flag.DOWN));
+                RolloutRules.ReleaseOutcome.class, on -> on ? badRelease().release(Outcome.REVERTED, 0) : badRelease());
+        EXAMPLES.put(RequestRules.NoWrites.class, on -> crash().with(Flag.LOGIN_REFUSED, on));
+        EXAMPLES.put(RequestRules.KeptConnections.class, on -> crash().with(Flag.CONNECTION_ENDED, on));
+        EXAMPLES.put(RequestRules.Retry.class, on -> drain().failing(3, on ? 3.05 : 4));
+        EXAMPLES.put(RequestRules.NotBack.class, on -> crash().failing(9, 10).with(Flag.STILL_FAILING, on));
+        EXAMPLES.put(RequestRules.FailedRequests.class, on -> (on ? drain() : crash()).failing(3, 4));
+        EXAMPLES.put(RequestRules.Outage.class, on -> crash().failing(1, on ? 7 : 5));
+        EXAMPLES.put(RequestRules.UnreadyInstance.class, on -> crash().unreadyFor(on ? 5.3 : 4));
+        EXAMPLES.put(RequestRules.TooFewRequests.class, on -> drain().slow(on ? 8 : 2));
         EXAMPLES.put(
-                CannotRestart.class,
+                RolloutRules.FailedPhases.class,
+                on -> update().with(Flag.ROLLOUT).failing(3, on ? 4 : 3));
+        EXAMPLES.put(RoundNotes.NotHit.class, on -> crash().with(Flag.SPARED, on));
+        EXAMPLES.put(
+                BatchRules.WorkLost.class,
+                on -> batch().events("t Started, " + (on ? "t Killing, " : "") + "t Terminated=0"));
+        EXAMPLES.put(BatchRules.WorkRepeated.class, on -> batch().events(on ? RUN : "t Started", RUN));
+        EXAMPLES.put(BatchRules.WorkFinished.class, on -> batch().events(on ? "t Started" : RUN, RUN));
+        EXAMPLES.put(
+                RecoveryRules.NoHealthyInstance.class,
+                on -> (on ? drain() : crash()).with(Flag.NO_REQUESTS, Flag.DOWN));
+        EXAMPLES.put(
+                RestartRules.CannotRestart.class,
                 on -> crash().events(KILL + (on ? ", t Started, t Terminated=1" : "") + ", t Not Restarting"));
         EXAMPLES.put(
-                InterruptedStart.class,
+                CheckRules.InterruptedStart.class,
                 on -> young(300).job("service", 1).failing(1, 9).maxOutage(on ? 10 : 20));
-        EXAMPLES.put(FileNotes.class, on -> (on ? update() : drain()).group("'Scaling':{'Max':9}"));
-        EXAMPLES.put(LostWrites.class, on -> on ? crash().lostWrites(5) : crash());
+        EXAMPLES.put(RoundNotes.FileNotes.class, on -> (on ? update() : drain()).group("'Scaling':{'Max':9}"));
+        EXAMPLES.put(DataRules.LostWrites.class, on -> on ? crash().lostWrites(5) : crash());
         EXAMPLES.put(
-                LostFiles.class,
+                DataRules.LostFiles.class,
                 on -> drain().disks(replaced(
                         container("old", "/db/" + (on ? "wal a SYNCED" : "db.pid a")), container("new"))));
         EXAMPLES.put(
-                WritesAtStop.class,
+                DataRules.WritesAtStop.class,
                 on -> drain().events("t Started")
                         .disks(new DiskRecord(Map.of(), List.of(), false, on ? Set.of("/tmp/state") : Set.of(), NONE)));
         EXAMPLES.put(
-                UnmountedVolume.class,
+                DataRules.UnmountedVolume.class,
                 on -> drain().events("t Started").disks(declaring(on ? Set.of("/data") : Set.of())));
         EXAMPLES.put(
-                IgnoredStopSignal.class,
+                StopRules.IgnoredStopSignal.class,
                 on -> drain().group(task("'KillTimeout':1")).events("t Killing, t Terminated=" + (on ? 137 : 0)));
-        EXAMPLES.put(TwoAtOnce.class, on -> crash().with(Flag.THIRD_COPY, on));
-        EXAMPLES.put(FailedCheck.class, on -> crash().check("..", on ? "x" : "."));
-        EXAMPLES.put(NeedlessReplacement.class, on -> (on ? calm() : drain()).with(Flag.REPLACED));
-        EXAMPLES.put(DuplicateName.class, on -> drain().with(Flag.SAME_NAME).job(on ? "service" : "system", 2));
+        EXAMPLES.put(RecoveryRules.TwoAtOnce.class, on -> crash().with(Flag.THIRD_COPY, on));
+        EXAMPLES.put(CheckRules.FailedCheck.class, on -> crash().check("..", on ? "x" : "."));
+        EXAMPLES.put(RecoveryRules.NeedlessReplacement.class, on -> (on ? calm() : drain()).with(Flag.REPLACED));
         EXAMPLES.put(
-                SlowPowerOn.class,
+                RecoveryRules.DuplicateName.class,
+                on -> drain().with(Flag.SAME_NAME).job(on ? "service" : "system", 2));
+        EXAMPLES.put(
+                RecoveryRules.SlowPowerOn.class,
                 on -> new ExampleRound(Kind.OUTAGE, DisturbanceEffect.CUTS_ALL_POWER).maxOutage(on ? 7 : 9));
-        EXAMPLES.put(LeftOver.class, on -> drain().with(Flag.LEFTOVER, on));
+        EXAMPLES.put(RecoveryRules.LeftOver.class, on -> drain().with(Flag.LEFTOVER, on));
         EXAMPLES.put(
-                TemplateRestart.class,
+                TaskEndCauses.TemplateRestart.class,
                 on -> failed("t Restart Signaled=" + (on ? "Template re-rendered" : "User requested it")));
         EXAMPLES.put(
-                CheckRestart.class,
+                TaskEndCauses.CheckRestart.class,
                 on -> (on ? crash() : new ExampleRound(Kind.CRASH, DisturbanceEffect.FREEZES_TASK))
                         .failing(1, 9)
                         .events("t Restart Signaled=healthcheck"));
         EXAMPLES.put(
-                VaultLogin.class,
+                TaskEndCauses.VaultLogin.class,
                 on -> failed("t Killing=" + (on ? "Vault: failed to derive vault token" : "Sent interrupt")));
         EXAMPLES.put(
-                StaleLease.class,
+                TaskEndCauses.StaleLease.class,
                 on -> failed("t Setup Failure=" + (on ? "duplicate allocation is not allowed" : "no plugin")));
         EXAMPLES.put(
-                ChangeScript.class, on -> failed("t Task hook failed=Template failed" + (on ? " to run script" : "")));
+                TaskEndCauses.ChangeScript.class,
+                on -> failed("t Task hook failed=Template failed" + (on ? " to run script" : "")));
         EXAMPLES.put(
-                EndedBySignal.class, on -> failed("t Signaling=" + (on ? "SIGHUP" : "SIGKILL") + ", t Terminated=129"));
+                TaskEndCauses.EndedBySignal.class,
+                on -> failed("t Signaling=" + (on ? "SIGHUP" : "SIGKILL") + ", t Terminated=129"));
         EXAMPLES.put(
-                PortTaken.class, on -> failed("t Terminated=1").output(on ? "Address already in use" : "No such file"));
-        EXAMPLES.put(OutOfMemory.class, on -> failed(on ? "t Terminated=OOM Killed" : "t Terminated=1"));
-        EXAMPLES.put(TaskEnded.class, on -> failed(on ? "t Terminated=1" : "t Terminated=OOM Killed"));
-        EXAMPLES.put(NotRestarted.class, on -> failed(on ? "t Not Restarting" : "t Restarting"));
+                TaskEndCauses.PortTaken.class,
+                on -> failed("t Terminated=1").output(on ? "Address already in use" : "No such file"));
+        EXAMPLES.put(TaskEndCauses.OutOfMemory.class, on -> failed(on ? "t Terminated=OOM Killed" : "t Terminated=1"));
+        EXAMPLES.put(TaskEndCauses.TaskEnded.class, on -> failed(on ? "t Terminated=1" : "t Terminated=OOM Killed"));
+        EXAMPLES.put(TaskEndCauses.NotRestarted.class, on -> failed(on ? "t Not Restarting" : "t Restarting"));
         EXAMPLES.put(
-                NotPreparedAgain.class,
+                RestartRules.NotPreparedAgain.class,
                 on -> failed((on ? "" : "p Started, ") + "t Started, t Terminated=1")
                         .group(PRESTART));
         EXAMPLES.put(
-                UncheckedLookup.class,
+                CheckRules.UncheckedLookup.class,
                 on -> failed("t Started")
                         .group(template(on ? "nomadService" : "service", "noop"))
                         .beside(WEB.replace("'web'", "'api','Provider':'nomad'")));
-        EXAMPLES.put(GroupsOnOneClient.class, on -> drain().failing(3, 4).beside(on ? WEB : DELAY));
         EXAMPLES.put(
-                SystemUpdate.class, on -> update().failing(3, 4).with(Flag.DOWN).job(on ? "system" : "service", 2));
+                ClientRules.GroupsOnOneClient.class, on -> drain().failing(3, 4).beside(on ? WEB : DELAY));
         EXAMPLES.put(
-                StaleTemplate.class,
+                UpdateCauses.SystemUpdate.class,
+                on -> update().failing(3, 4).with(Flag.DOWN).job(on ? "system" : "service", 2));
+        EXAMPLES.put(
+                TemplateRules.StaleTemplate.class,
                 on -> drain().with(Flag.STILL_FAILING).group(template("service", on ? "noop" : "restart")));
-        EXAMPLES.put(EarlyCheck.class, on -> on ? drain().unreadyFor(2) : drain().failing(5, 7));
+        EXAMPLES.put(CheckRules.EarlyCheck.class, on -> on ? drain().unreadyFor(2) : drain().failing(5, 7));
         EXAMPLES.put(
-                GroupsUpdatedTogether.class,
+                UpdateCauses.GroupsUpdatedTogether.class,
                 on -> update().failing(3, 4).beside(WEB).with(Flag.DOWN, on));
         EXAMPLES.put(
-                BrokenByPrestart.class,
+                UpdateCauses.BrokenByPrestart.class,
                 on -> update().group(PRESTART)
                         .events(on ? "t Started" : "t Killing", "p Task Setup")
                         .failing(3, 4));
-        EXAMPLES.put(NoWayBack.class, on -> rollback().with(Flag.STILL_FAILING).failing(5, 10, on ? "500" : "timeout"));
-        EXAMPLES.put(StaleReplica.class, on -> crash().lostWrites(5).with(Flag.REPLICA, on));
         EXAMPLES.put(
-                VolumeUsedTwice.class,
+                UpdateCauses.NoWayBack.class,
+                on -> rollback().with(Flag.STILL_FAILING).failing(5, 10, on ? "500" : "timeout"));
+        EXAMPLES.put(StoreCauses.StaleReplica.class, on -> crash().lostWrites(5).with(Flag.REPLICA, on));
+        EXAMPLES.put(
+                StoreCauses.VolumeUsedTwice.class,
                 on -> update().group("'Volumes':{'data':{'Type':'host'}}")
                         .lostWrites(5)
                         .with(Flag.THIRD_COPY, on));
         EXAMPLES.put(
-                SplitBrain.class,
+                StoreCauses.SplitBrain.class,
                 on -> new ExampleRound(Kind.CRASH, DisturbanceEffect.CUTS_PEERS)
                         .with(Flag.ONE_WRITER)
                         .lostWrites(5)
                         .events(on ? "t Started" : KILL));
-        EXAMPLES.put(OneWriter.class, on -> crash().lostWrites(5).with(Flag.ONE_WRITER, on));
+        EXAMPLES.put(StoreCauses.OneWriter.class, on -> crash().lostWrites(5).with(Flag.ONE_WRITER, on));
         EXAMPLES.put(
-                NoQuorum.class,
+                StoreCauses.NoQuorum.class,
                 on -> crash().job("service", on ? 2 : 3)
                         .group(task("'Env':{'JOIN':'web.service.consul'}"))
                         .lostWrites(0)
                         .failing(1, 8)
                         .maxOutage(5));
         EXAMPLES.put(
-                OldPrimaryAddress.class,
+                StoreCauses.OldPrimaryAddress.class,
                 on -> crash().group(template("service", "noop")).lostWrites(5).with(Flag.REPLICA, on));
         EXAMPLES.put(
-                StoppedFirst.class,
+                StopRules.StoppedFirst.class,
                 on -> drain().group("'Services':[],'Tasks':[{'Name':'p'},{'Name':'t'," + WEB + "," + DELAY + "}]")
                         .events("p Killing, t Killing")
                         .failing(on ? 3 : 7, 8));
-        EXAMPLES.put(CutOff.class, on -> drain().slow(2).failing(3, 4, on ? Requests.CLOSED : "timeout"));
+        EXAMPLES.put(StopRules.CutOff.class, on -> drain().slow(2).failing(3, 4, on ? Requests.CLOSED : "timeout"));
         EXAMPLES.put(
-                NoLastingStorage.class,
+                DataLossCauses.NoLastingStorage.class,
                 on -> crash().group(task("'Driver':'docker'"))
                         .with(Flag.UNHEALTHY)
                         .lostWrites(on ? 5 : 0));
-        EXAMPLES.put(UnsharedData.class, on -> drain().lostWrites(5).with(Flag.RECORDS_SPLIT, on));
+        EXAMPLES.put(StoreCauses.UnsharedData.class, on -> drain().lostWrites(5).with(Flag.RECORDS_SPLIT, on));
         EXAMPLES.put(
-                UnsavedWrites.class,
+                DataLossCauses.UnsavedWrites.class,
                 on -> crash().lostWrites(5).disks(on ? declaring(Set.of()) : TestingRound.NO_FILES));
         EXAMPLES.put(
-                NothingMounted.class,
+                DataLossCauses.NothingMounted.class,
                 on -> crash().lostWrites(5)
                         .events(KILL + ", t Started")
                         .disks(declaring(on ? Set.of("/data") : Set.of())));
         EXAMPLES.put(
-                MovedMount.class,
+                DataLossCauses.MovedMount.class,
                 on -> new ExampleRound(Kind.GRACEFUL, DisturbanceEffect.UPDATES, DisturbanceEffect.CHANGES_FILE)
                         .lostWrites(5)
                         .disks(replaced(
                                 TestingDisks.volume("old", "/db/wal a"),
                                 TestingDisks.volume("new", (on ? "/data" : "/db") + "/wal a"))));
         EXAMPLES.put(
-                NoSecondInstance.class,
+                DowntimeRules.NoSecondInstance.class,
                 on -> crash().job("service", 1).failing(1, 9).group(on ? STICKY : WEB));
         EXAMPLES.put(
-                WeakCheck.class,
+                CheckRules.WeakCheck.class,
                 on -> update().check(".x", ".").events("t Killing", "t Started", on ? "t Started" : "t Terminated=1"));
-        EXAMPLES.put(YoungAllocation.class, on -> young(on ? 300 : 1));
+        EXAMPLES.put(CheckRules.YoungAllocation.class, on -> young(on ? 300 : 1));
         EXAMPLES.put(
-                SpareClient.class,
+                ClientRules.SpareClient.class,
                 on -> drain().group(on ? PORT : DELAY).events("t Killing", "t Started", "t Started"));
         EXAMPLES.put(
-                ReleaseSettings.class,
+                SettingsRules.ReleaseSettings.class,
                 on -> badRelease().release(Outcome.STOPPED, 2).job(on ? "service" : "system", 2));
         EXAMPLES.put(
-                LimitedRestarts.class,
+                RestartRules.LimitedRestarts.class,
                 on -> new ExampleRound(Kind.CRASH, DisturbanceEffect.USES_UP_ATTEMPTS)
                         .with(Flag.UNHEALTHY)
                         .saw(CRASHED)
                         .job(on ? "system" : "service", 2));
-        EXAMPLES.put(NoShutdownDelay.class, on -> drain().failing(3, 4).group(on ? WEB : DELAY));
         EXAMPLES.put(
-                OneDatacenter.class,
+                SettingsRules.NoShutdownDelay.class, on -> drain().failing(3, 4).group(on ? WEB : DELAY));
+        EXAMPLES.put(
+                SettingsRules.OneDatacenter.class,
                 on -> new ExampleRound(Kind.CRASH, DisturbanceEffect.HITS_DATACENTER)
                         .failing(1, 9)
                         .job("service", on ? 2 : 1));
         EXAMPLES.put(
-                ShortKillTimeout.class,
+                SettingsRules.ShortKillTimeout.class,
                 on -> drain().group(DELAY).failing(3, 4).events("t Killing, t Terminated=" + (on ? 137 : 0)));
         EXAMPLES.put(
-                NoCanary.class, on -> update().job("service", 1).failing(3, 4).group(on ? WEB : STICKY));
+                SettingsRules.NoCanary.class,
+                on -> update().job("service", 1).failing(3, 4).group(on ? WEB : STICKY));
         EXAMPLES.put(
-                ParallelUpdate.class,
+                SettingsRules.ParallelUpdate.class,
                 on -> update().group(STICKY + ",'Update':{'MaxParallel':2}")
                         .failing(3, 3.2)
                         .with(Flag.DOWN, on));
         EXAMPLES.put(
-                LimitedReschedule.class,
+                SettingsRules.LimitedReschedule.class,
                 on -> crash().with(Flag.UNHEALTHY).group("'ReschedulePolicy':{'Unlimited':" + !on + "}"));
-        EXAMPLES.put(OneClient.class, on -> drain().failing(1, 9).with(Flag.PINNED, !on));
+        EXAMPLES.put(SettingsRules.OneClient.class, on -> drain().failing(1, 9).with(Flag.PINNED, !on));
         EXAMPLES.put(
-                SecondInstance.class,
+                SettingsRules.SecondInstance.class,
                 on -> crash().job("service", 1).failing(1, 9).group(on ? WEB : STICKY));
         EXAMPLES.put(
-                NoCheck.class,
+                SettingsRules.NoCheck.class,
                 on -> drain().failing(3, 4).group(on ? "'Services':[{'Name':'web','PortLabel':'http'}]" : WEB));
-        EXAMPLES.put(ShortStagger.class, on -> update().failing(3, 6).job(on ? "system" : "service", 2));
-        EXAMPLES.put(LuckyStop.class, on -> drain().with(Flag.PACED).group(on ? WEB : DELAY));
         EXAMPLES.put(
-                LuckyRestart.class,
+                SettingsRules.ShortStagger.class, on -> update().failing(3, 6).job(on ? "system" : "service", 2));
+        EXAMPLES.put(StopRules.LuckyStop.class, on -> drain().with(Flag.PACED).group(on ? WEB : DELAY));
+        EXAMPLES.put(
+                TemplateRules.LuckyRestart.class,
                 on -> calm().group(template("key", "restart")).events(RENDERED, on ? RENDERED : "t Started"));
         EXAMPLES.put(
-                DowntimeParts.class,
+                DowntimeRules.DowntimeParts.class,
                 on -> crash().job("service", on ? 1 : 2)
                         .events(KILL + ", t Started")
                         .failing(0, 9));
         EXAMPLES.put(
-                LongTimers.class,
+                DowntimeRules.LongTimers.class,
                 on -> crash().job("service", 1)
                         .group(WEB.replace("'Type'", "'Interval':10000000000,'Type'"))
                         .events(KILL + ", t Started")
                         .failing(0, 9)
                         .maxOutage(on ? 5 : 60));
         EXAMPLES.put(
-                OnlyInstance.class,
+                DowntimeRules.OnlyInstance.class,
                 on -> crash().job("service", 1)
                         .group(on ? STICKY : WEB)
                         .events("t Started")
                         .failing(0, 9));
-        EXAMPLES.put(LastEvent.class, on -> failed(on ? "t Started" : "t Terminated=1"));
-        EXAMPLES.put(Pinned.class, on -> (on ? drain() : crash()).with(Flag.PINNED));
+        EXAMPLES.put(DowntimeRules.LastEvent.class, on -> failed(on ? "t Started" : "t Terminated=1"));
+        EXAMPLES.put(ClientRules.Pinned.class, on -> (on ? drain() : crash()).with(Flag.PINNED));
         EXAMPLES.put(
-                MadeUpValue.class,
+                Excuses.MadeUpValue.class,
                 on -> new ExampleRound(Kind.INDIRECT, DisturbanceEffect.MAKES_UP_VALUES)
                         .failing(3, 4)
                         .with(Flag.UNHEALTHY, on));
         EXAMPLES.put(
-                ImagePull.class,
+                Excuses.ImagePull.class,
                 on -> drain().events("t Driver=Downloading image").with(Flag.UNHEALTHY, on));
         EXAMPLES.put(
-                ClusterTrouble.class,
+                Excuses.ClusterTrouble.class,
                 on -> drain().with(Flag.TROUBLE).failing(3, 4, Requests.CLOSED).lostWrites(on ? 0 : 5));
-        EXAMPLES.put(MissingService.class, on -> (on ? calm() : calm().check(".", ".")).with(Flag.MISSING_SERVICE));
-        EXAMPLES.put(WorkNotChecked.class, on -> crash().events(KILL).beside(on ? DELAY : WEB));
         EXAMPLES.put(
-                SingleDowntime.class, on -> crash().job("service", on ? 1 : 2).failing(1, 9));
+                GapRules.MissingService.class, on -> (on ? calm() : calm().check(".", ".")).with(Flag.MISSING_SERVICE));
+        EXAMPLES.put(GapRules.WorkNotChecked.class, on -> crash().events(KILL).beside(on ? DELAY : WEB));
         EXAMPLES.put(
-                UnusedVolume.class,
+                DowntimeRules.SingleDowntime.class,
+                on -> crash().job("service", on ? 1 : 2).failing(1, 9));
+        EXAMPLES.put(
+                DataRules.UnusedVolume.class,
                 on -> (on ? crash() : crash().check(".", "."))
                         .events("t Started")
                         .disks(TestingDisks.withEmptyVolume("/srv/db")));
         EXAMPLES.put(
-                UnprovenData.class,
+                DataRules.UnprovenData.class,
                 on -> (on ? crash() : crash().check(".", "."))
                         .events("t Started")
                         .disks(replaced(container("old"), container("old", "/app/upload a"), container("new"))));
-        EXAMPLES.put(UnansweredService.class, on -> crash().beside(WEB.replace("web", on ? "admin" : "web")));
+        EXAMPLES.put(GapRules.UnansweredService.class, on -> crash().beside(WEB.replace("web", on ? "admin" : "web")));
         EXAMPLES.put(
-                PollingBalancer.class,
+                StopRules.PollingBalancer.class,
                 on -> drain().group(WEB.replace("'Checks'", "'Tags':['traefik.enable=true'],'Checks'"))
                         .group("'ShutdownDelay':" + (on ? 5 : 20) + "000000000"));
-        EXAMPLES.put(RestartLoop.class, on -> crash().saw(on ? new JobObservation.Looping("g", "t") : CRASHED));
         EXAMPLES.put(
-                KilledInShutdown.class,
+                RestartRules.RestartLoop.class, on -> crash().saw(on ? new JobObservation.Looping("g", "t") : CRASHED));
+        EXAMPLES.put(
+                TaskEndCauses.KilledInShutdown.class,
                 on -> drain().group(task("'KillTimeout':1"))
                         .with(Flag.UNHEALTHY)
                         .events("t Killing, t Terminated=" + (on ? 137 : 0), "t Started, t Terminated=1"));
         EXAMPLES.put(
-                StoppedOnReconnect.class,
+                StopRules.StoppedOnReconnect.class,
                 on -> new ExampleRound(Kind.GRACEFUL, DisturbanceEffect.DISCONNECTS_CLIENTS)
                         .failing(1, 9)
                         .group(on ? WEB : "'MaxClientDisconnect':60000000000"));
@@ -385,17 +417,17 @@ class RulesTest {
                 ChangeOutcome.class,
                 on -> outage().saw(
                                 on ? new JobObservation.StepFailed(1, "step", "why") : new JobObservation.Restored()));
-        EXAMPLES.put(NotChecked.class, on -> crash().with(Flag.NO_REQUESTS, on));
+        EXAMPLES.put(GapRules.NotChecked.class, on -> crash().with(Flag.NO_REQUESTS, on));
     }
 
-    /** All classes that are rules, also one that {@link Rules} does not list. {@link OldFile} adds nothing, and has a test of its own. */
+    /** All classes that are rules, also one that {@link Rules} does not list. {@link Excuses.OldFile} adds nothing, and has a test of its own. */
     static Stream<Class<?>> rules() {
         return new ClassFileImporter()
                 .importPackagesOf(Rule.class).stream()
                         .<Class<?>>map(JavaClass::reflect)
                         .filter(type -> Rule.class.isAssignableFrom(type)
                                 && !type.isInterface()
-                                && !type.equals(OldFile.class));
+                                && !type.equals(Excuses.OldFile.class));
     }
 
     @ParameterizedTest

@@ -324,7 +324,7 @@ class SettingsAdviceTest {
                         Stream.of(more), shown.keySet().stream().filter(shown::get))
                 .collect(Collectors.toSet());
         return Report.of(
-                        Rules.SETTINGS,
+                        SettingsRules.ALL,
                         new Symptoms(group, seen.impact(), probes, seen.instances(), seen.killed(), all))
                 .advice();
     }

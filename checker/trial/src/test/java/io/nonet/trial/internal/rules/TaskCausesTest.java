@@ -78,7 +78,7 @@ class TaskCausesTest {
         Group group = TestingGroups.group(
                 "'Tasks':[{'Name':'main'},{'Name':'t',%s,'Templates':[{'DestPath':'local/list','EmbeddedTmpl':'{{ service `api` }}','ChangeMode':'%s'}]}]"
                         .formatted(task, mode));
-        Report causes = Report.of(StaleTemplate::explain, group);
+        Report causes = Report.of(TemplateRules.StaleTemplate::explain, group);
 
         assertThat(causes.findings())
                 .map(Finding::text)
@@ -103,7 +103,7 @@ class TaskCausesTest {
     }
 
     private static Report causes(TaskEvents events, List<String> output) {
-        return Report.of(Rules.TASK_CAUSES, new TaskFacts(events, output, Set.of()));
+        return Report.of(TaskEndCauses.ALL, new TaskFacts(events, output, Set.of()));
     }
 
     private static Allocation allocation(String events) {

@@ -3,7 +3,7 @@ package io.nonet.trial.internal.traffic;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.jobs.internal.relay.Relay;
-import io.nonet.jobs.internal.running.TrafficSender.Client;
+import io.nonet.jobs.internal.running.Sender.Client;
 import io.nonet.trial.internal.round.Requests;
 import java.time.Duration;
 import java.util.stream.IntStream;

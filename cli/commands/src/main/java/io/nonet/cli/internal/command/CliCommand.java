@@ -1,6 +1,7 @@
 package io.nonet.cli.internal.command;
 
 import io.nonet.cluster.internal.Project;
+import io.nonet.support.internal.ShellWord;
 import io.nonet.topology.Topology;
 import java.time.Duration;
 import java.util.Collection;
@@ -85,7 +86,7 @@ public abstract class CliCommand implements Callable<Integer> {
 
     /** The command line as the user typed it, to repeat this command. */
     protected final String typedCommandLine() {
-        return ("./" + spec.root().qualifiedName() + " " + HumanText.commandLine(typedArguments())).strip();
+        return ("./" + spec.root().qualifiedName() + " " + ShellWord.line(typedArguments())).strip();
     }
 
     protected final List<String> typedArguments() {

@@ -1,9 +1,7 @@
 package io.nonet.cli.internal.command;
 
 import io.nonet.cli.internal.settings.Durations;
-import io.nonet.cluster.internal.Words;
-import io.nonet.reports.model.TypedCommand;
-import io.nonet.topology.Topology;
+import io.nonet.support.internal.MessageText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -12,33 +10,13 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Formats and parses what people read and type: numbers, durations, versions, words for options, and command lines. */
+/** Formats and parses what people type: durations, and the words for the values of options. */
 public final class HumanText {
     private HumanText() {}
 
-    /** Returns a text such as {@code 1 machine} and {@code 9 machines}. */
-    public static String count(long number, String noun) {
-        return Words.count(number, noun);
-    }
-
-    /** Returns a text such as {@code 2 d 23 h}, {@code 5 h 12 min}, {@code 12 min} or {@code 40 s}. Ignores the sign. */
-    public static String duration(Duration duration) {
-        return Words.duration(duration);
-    }
-
-    /** Returns a text such as {@code Consul 1.14.3 and Nomad 1.4.3, nomad-server=1.6.1}. */
-    public static String versions(Topology topology) {
-        return Words.versions(topology);
-    }
-
-    /** Returns a text such as {@code 1.42 s}. */
-    public static String seconds(Duration duration) {
-        return Words.seconds(duration);
-    }
-
     /** Returns a text such as {@code expires in 2 d 23 h} or {@code expired 4 min ago}. */
     public static String expiry(Instant end, Instant now) {
-        String distance = duration(Duration.between(now, end));
+        String distance = MessageText.duration(Duration.between(now, end));
         return end.isAfter(now) ? "expires in " + distance : "expired " + distance + " ago";
     }
 
@@ -65,11 +43,6 @@ public final class HumanText {
                 .orElseThrow(() -> new TypeConversionException("expected one of "
                         + values.stream().map(HumanText::word).collect(Collectors.joining(", ")) + ", found '" + text
                         + "'"));
-    }
-
-    /** Joins words to a command line for a POSIX shell, with quotes where needed. */
-    public static String commandLine(List<String> words) {
-        return TypedCommand.line(words);
     }
 
     /** Quotes any text as one word for the fish shell. */

@@ -160,11 +160,8 @@ final class DashboardCluster {
     private ObjectNode services() {
         ObjectNode json = fields();
         try {
-            List<String> names = new ServiceCatalog(
-                            followed.cluster(),
-                            followed.cluster().machines(),
-                            followed.cluster().systems())
-                    .names();
+            List<String> names =
+                    new ServiceCatalog(followed.cluster(), followed.cluster().systems()).names();
             names.forEach(json.putObject("services").put("seenAt", now()).putArray("names")::add);
         } catch (ClientException | MachineException e) {
             // The last list stays, with its time.

@@ -4,7 +4,6 @@ import io.nonet.chaos.Chaos;
 import io.nonet.cli.internal.command.CliCommand.ClusterCommand;
 import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cli.internal.command.ExitCode;
-import io.nonet.cli.internal.command.HumanText;
 import io.nonet.cli.internal.command.Terminal;
 import io.nonet.cli.internal.dashboard.DashboardPoller.DashboardState;
 import io.nonet.cli.internal.fault.NoRepair;
@@ -13,6 +12,7 @@ import io.nonet.cli.internal.host.StepPrinter;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.reports.internal.html.Page;
+import io.nonet.support.internal.MessageText;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import picocli.CommandLine.Command;
@@ -96,7 +96,7 @@ public final class DashboardCommand extends ClusterCommand {
         terminal.say("nonet: the dashboard is closed"
                 + (faults == 0
                         ? ""
-                        : "; " + HumanText.count(faults, "fault") + " still active. Heal with ./nonet heal --name "
+                        : "; " + MessageText.count(faults, "fault") + " still active. Heal with ./nonet heal --name "
                                 + cluster.name()));
     }
 }

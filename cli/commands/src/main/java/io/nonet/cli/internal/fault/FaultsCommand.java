@@ -8,11 +8,11 @@ import io.nonet.chaos.internal.fault.Drift;
 import io.nonet.chaos.internal.fault.FaultInjector;
 import io.nonet.cli.internal.command.CliCommand.ClusterCommand;
 import io.nonet.cli.internal.command.ExitCode;
-import io.nonet.cli.internal.command.HumanText;
 import io.nonet.cli.internal.command.Table;
 import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.operator.Operator;
 import io.nonet.operator.internal.FaultsInPlace;
+import io.nonet.support.internal.MessageText;
 import java.time.Duration;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -61,7 +61,7 @@ public final class FaultsCommand extends ClusterCommand {
                     fault.fault().kind(),
                     String.join(", ", fault.fault().targets()),
                     fault.fault().deed(),
-                    HumanText.duration(
+                    MessageText.duration(
                             Duration.between(fault.since(), context.clock().instant())),
                     fault.proof().orElse("none")));
             terminal.print(table.toString());

@@ -3,20 +3,13 @@ package io.nonet.cli.internal.fault;
 import io.nonet.chaos.Injections;
 import io.nonet.cli.internal.command.CliCommand.ClusterCommand;
 import io.nonet.cli.internal.command.ExitCode;
-import io.nonet.cli.internal.command.NameOption;
 import io.nonet.cli.internal.command.OperatorCall;
 import io.nonet.cli.internal.host.InterruptHandler;
 import io.nonet.cli.internal.host.StepPrinter;
-import io.nonet.cluster.internal.Machine;
-import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.image.internal.Scripts;
 import io.nonet.operator.Operator;
 import io.nonet.operator.internal.Caller;
-import java.net.URI;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
 
 /** A command that connects to a cluster, makes one call of its {@link Operator}, and prints what that reports. */
@@ -26,11 +19,9 @@ public abstract class OperatorCommand extends ClusterCommand implements Operator
         checkArguments();
         RunningCluster cluster = connect();
         cluster.timeline().addListener(new StepPrinter(terminal::say, false));
-        Map<String, URI> addresses = addresses(cluster.machines());
         try (InterruptHandler handler = new InterruptHandler(signal -> interrupted(signal, cluster))) {
             context.watch(name()).during(() -> run(cluster, Operator.on(cluster).reportingTo(new Printer(handler))));
         }
-        sayNewPorts(addresses, cluster.machines());
         return finished(cluster);
     }
 
@@ -96,38 +87,5 @@ public abstract class OperatorCommand extends ClusterCommand implements Operator
         public boolean mayBuild() {
             return new Scripts(context.environment()).mayBuild();
         }
-    }
-
-    /** The local address of an agent of each node. In a cluster of an earlier release, its port changes when the machine is started again. */
-    private Map<String, URI> addresses(Machines machines) {
-        Map<String, URI> addresses = new LinkedHashMap<>();
-        if (tellsNewPorts()) {
-            machines.all().stream()
-                    .filter(Machine::hasLastingPorts)
-                    .forEach(machine ->
-                            addresses.put(machine.node().name(), machine.nomad().orElseGet(machine::consul)));
-        }
-        return addresses;
-    }
-
-    /** Whether the call may start a machine again. */
-    protected boolean tellsNewPorts() {
-        return true;
-    }
-
-    private void sayNewPorts(Map<String, URI> before, Machines machines) {
-        List<String> restarted = changed(before, addresses(machines));
-        if (!restarted.isEmpty()) {
-            terminal.say("Restarted, with new ports on this host: " + String.join(", ", restarted)
-                    + ". Run this again in shells that use them: eval \"$(./nonet env" + NameOption.of(name()) + ")\"");
-        }
-    }
-
-    /** The nodes whose address has changed, in node order. */
-    static List<String> changed(Map<String, URI> before, Map<String, URI> now) {
-        return now.entrySet().stream()
-                .filter(node -> !node.getValue().equals(before.getOrDefault(node.getKey(), node.getValue())))
-                .map(Map.Entry::getKey)
-                .toList();
     }
 }

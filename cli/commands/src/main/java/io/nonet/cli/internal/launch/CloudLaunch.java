@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.nonet.cli.internal.command.CliCommand.CommandOptions;
 import io.nonet.cli.internal.command.CliContext;
-import io.nonet.cli.internal.command.HumanText;
 import io.nonet.cli.internal.command.Terminal;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Keep;
@@ -18,6 +17,7 @@ import io.nonet.digitalocean.internal.Quote;
 import io.nonet.digitalocean.internal.RunId;
 import io.nonet.digitalocean.internal.Sizes;
 import io.nonet.digitalocean.internal.setup.MachineSetUp;
+import io.nonet.support.internal.MessageText;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import java.math.BigDecimal;
@@ -157,7 +157,7 @@ public final class CloudLaunch extends CommandOptions {
     private static String price(Quote quote) {
         LaunchPlan plan = quote.plan();
         Duration lifetime = Duration.between(plan.run().started(), plan.expires());
-        return quote + ", $" + quote.untilExpiry().toPlainString() + " for " + HumanText.duration(lifetime) + ".\n"
+        return quote + ", $" + quote.untilExpiry().toPlainString() + " for " + MessageText.duration(lifetime) + ".\n"
                 + "Nonet removes them after that time at the latest. " + quote.ifComputerIsOff();
     }
 

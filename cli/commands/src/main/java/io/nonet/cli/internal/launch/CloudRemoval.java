@@ -8,6 +8,7 @@ import io.nonet.digitalocean.internal.DropletProvisioner;
 import io.nonet.digitalocean.internal.RunId;
 import io.nonet.digitalocean.internal.RunResources;
 import io.nonet.digitalocean.internal.api.DigitalOceanException;
+import io.nonet.support.internal.MessageText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -26,7 +27,7 @@ record CloudRemoval(CliContext context) {
         int removed = remove(run);
         String outcome = removed == 0
                 ? "Run " + run + " has no resources on DigitalOcean; nothing to remove."
-                : "Removed run " + run + " (" + HumanText.count(removed, "resource") + "); nothing is left.";
+                : "Removed run " + run + " (" + MessageText.count(removed, "resource") + "); nothing is left.";
         context.terminal().print(outcome);
     }
 
@@ -185,7 +186,7 @@ record CloudRemoval(CliContext context) {
 
     private String age(RunResources found) {
         Instant now = context.clock().instant();
-        return "launched " + HumanText.duration(Duration.between(found.run().started(), now)) + " ago"
+        return "launched " + MessageText.duration(Duration.between(found.run().started(), now)) + " ago"
                 + found.expires().map(end -> ", " + HumanText.expiry(end, now)).orElse("");
     }
 }

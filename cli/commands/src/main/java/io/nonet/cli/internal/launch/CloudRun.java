@@ -2,12 +2,12 @@ package io.nonet.cli.internal.launch;
 
 import io.nonet.cli.internal.command.CliCommand.CommandOptions;
 import io.nonet.cli.internal.command.CliContext;
-import io.nonet.cli.internal.command.HumanText;
 import io.nonet.cli.internal.host.CommandReport;
 import io.nonet.cluster.Keep;
 import io.nonet.cluster.internal.launch.ClusterLauncher;
 import io.nonet.digitalocean.internal.Binaries;
 import io.nonet.digitalocean.internal.Quote;
+import io.nonet.support.internal.MessageText;
 import io.nonet.topology.Topology;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -56,7 +56,7 @@ public final class CloudRun extends CommandOptions {
         }
         this.binaries = binaries.filter(provider::isWord);
         if (lifetime.compareTo(LONGEST_LIFETIME) > 0) {
-            throw wrong("--ttl: expected at most " + HumanText.duration(LONGEST_LIFETIME));
+            throw wrong("--ttl: expected at most " + MessageText.duration(LONGEST_LIFETIME));
         }
         for (String option : excluded) {
             if (isGiven(option)) {
@@ -95,7 +95,7 @@ public final class CloudRun extends CommandOptions {
                     } finally {
                         if (!quote.plan().expires().isAfter(context.clock().instant())) {
                             context.terminal()
-                                    .say("nonet: the droplets ended at their --ttl of " + HumanText.duration(lifetime)
+                                    .say("nonet: the droplets ended at their --ttl of " + MessageText.duration(lifetime)
                                             + ", before the run did. Give it a longer one.");
                         }
                         context.terminal().say("nonet: removing the droplets ...");

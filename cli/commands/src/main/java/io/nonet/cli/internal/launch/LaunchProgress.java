@@ -6,6 +6,7 @@ import io.nonet.observe.Observation.NodeState;
 import io.nonet.observe.Observation.Phase;
 import io.nonet.observe.Observation.State;
 import io.nonet.observe.TimedObservation;
+import io.nonet.support.internal.MessageText;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
@@ -71,7 +72,7 @@ final class LaunchProgress {
                 up.add(node.node() + "/" + part);
             }
         } else if (seen.observation() instanceof Phase phase) {
-            String took = HumanText.seconds(phase.duration());
+            String took = MessageText.seconds(phase.duration());
             event = "[" + phase.name() + "] took " + took;
             phases.add(phase.name() + " " + took);
         } else {
@@ -119,7 +120,7 @@ final class LaunchProgress {
                     + (node.role().runsNomad() ? "  " + state(node, "nomad") : "") + END_OF_LINE);
         }
         String ended = phases.isEmpty() ? "" : "  (" + String.join(", ", phases) + ")";
-        terminal.draw(text + HumanText.seconds(sinceStart) + work + ended + END_OF_LINE + WRAP);
+        terminal.draw(text + MessageText.seconds(sinceStart) + work + ended + END_OF_LINE + WRAP);
         drawn = true;
     }
 

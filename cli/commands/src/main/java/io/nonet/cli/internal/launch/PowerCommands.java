@@ -65,11 +65,6 @@ public final class PowerCommands {
         }
 
         @Override
-        protected boolean tellsNewPorts() {
-            return false;
-        }
-
-        @Override
         protected void inject(Operator operator) {
             if (words.isEmpty()) {
                 operator.stopCluster();

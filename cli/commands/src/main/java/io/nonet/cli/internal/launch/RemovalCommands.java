@@ -3,7 +3,6 @@ package io.nonet.cli.internal.launch;
 import io.nonet.cli.internal.command.CliCommand;
 import io.nonet.cli.internal.command.CliCommand.ClusterCommand;
 import io.nonet.cli.internal.command.ExitCode;
-import io.nonet.cli.internal.command.HumanText;
 import io.nonet.cli.internal.command.NameOption;
 import io.nonet.cli.internal.host.InterruptHandler;
 import io.nonet.cli.internal.record.ClusterRuns;
@@ -14,6 +13,7 @@ import io.nonet.cluster.internal.Provisioner.Leftover;
 import io.nonet.digitalocean.internal.RunId;
 import io.nonet.digitalocean.internal.api.ApiAccess;
 import io.nonet.docker.internal.DockerProvisioner;
+import io.nonet.support.internal.MessageText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -120,7 +120,7 @@ public final class RemovalCommands {
             int resources = provisioner.destroy(cluster.name());
             directory.delete();
             terminal.print("Removed cluster " + cluster.name() + ": "
-                    + HumanText.count(cluster.machines().size(), "machine") + " (" + resources
+                    + MessageText.count(cluster.machines().size(), "machine") + " (" + resources
                     + " Docker objects) and the certificates in " + directory.path() + ".");
         }
 

@@ -1,6 +1,5 @@
 package io.nonet.cli.internal.launch;
 
-import io.nonet.cli.internal.command.HumanText;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
 import io.nonet.docker.internal.ImageArchive;
@@ -8,6 +7,7 @@ import io.nonet.docker.internal.ImageStore;
 import io.nonet.docker.internal.ImageStore.State;
 import io.nonet.docker.internal.ImageStore.Stored;
 import io.nonet.docker.internal.StoreVolume;
+import io.nonet.support.internal.MessageText;
 import java.util.List;
 
 /** Describes and cleans up the store of unpacked Docker images, for {@code nonet doctor} and {@code nonet sweep}. */
@@ -21,7 +21,7 @@ final class StoredImages {
         }
         return "%s in the volumes %s…, %s of %s; %s in use. nonet sweep --images removes the rest"
                 .formatted(
-                        HumanText.count(images.size(), "image"),
+                        MessageText.count(images.size(), "image"),
                         StoreVolume.PREFIX,
                         ImageArchive.megabytes(
                                 images.stream().mapToLong(Stored::bytes).sum()),

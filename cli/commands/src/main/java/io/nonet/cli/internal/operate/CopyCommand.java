@@ -74,11 +74,6 @@ public final class CopyCommand extends OperatorCommand {
     }
 
     @Override
-    protected boolean tellsNewPorts() {
-        return false;
-    }
-
-    @Override
     protected void run(RunningCluster cluster, Operator operator) {
         try {
             if (!uploads() && to.endsWith("/")) {

@@ -2,11 +2,11 @@ package io.nonet.cli.internal.operate;
 
 import io.nonet.cli.internal.command.CliCommand;
 import io.nonet.cli.internal.command.ExitCode;
-import io.nonet.cli.internal.command.HumanText;
 import io.nonet.cluster.CertificateRotation;
 import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.operator.Operator;
 import io.nonet.operator.internal.NodeWords;
+import io.nonet.support.internal.MessageText;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
@@ -92,7 +92,7 @@ public final class RotateCommand extends CliCommand {
         protected void checkArguments() {
             if (lifetime != null && lifetime.toSeconds() < 10) {
                 throw wrong("--lifetime: expected at least 10s, in which the agents can load it, found "
-                        + HumanText.duration(lifetime));
+                        + MessageText.duration(lifetime));
             }
         }
 

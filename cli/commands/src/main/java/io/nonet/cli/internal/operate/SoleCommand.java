@@ -40,11 +40,6 @@ abstract class SoleCommand extends OperatorCommand {
     }
 
     @Override
-    protected final boolean tellsNewPorts() {
-        return false;
-    }
-
-    @Override
     protected void interrupted(InterruptHandler handler, RunningCluster cluster) {
         terminal.say("nonet: interrupted; if a machine is being changed, that is finished first");
         handler.awaitStep();

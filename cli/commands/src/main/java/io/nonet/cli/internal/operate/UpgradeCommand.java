@@ -1,7 +1,7 @@
 package io.nonet.cli.internal.operate;
 
-import io.nonet.cli.internal.command.HumanText;
 import io.nonet.cli.internal.host.InterruptHandler;
+import io.nonet.cluster.internal.Words;
 import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.operator.Operator;
 import io.nonet.operator.internal.NodeWords;
@@ -84,6 +84,6 @@ public final class UpgradeCommand extends ChangeCommand {
         terminal.say("nonet: interrupted; finishing the node that is being upgraded ...");
         handler.awaitStep();
         terminal.say("nonet: cluster %s runs %s\n  Continue with: %s"
-                .formatted(cluster.name(), HumanText.versions(cluster.topology()), typedCommandLine()));
+                .formatted(cluster.name(), Words.versions(cluster.topology()), typedCommandLine()));
     }
 }

@@ -7,7 +7,6 @@ import io.nonet.topology.Topology;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.ServiceLoader;
 
 /** Turns the record of a kept cluster into a script or a test. The module nonet-export implements it. */
 public interface Exporter {
@@ -17,9 +16,7 @@ public interface Exporter {
 
     /** The call of an operator that a command line stands for, as data; empty if it is no such command, or the export is not installed. */
     static Optional<CommandCalled> callOf(List<String> words, Topology topology) {
-        return ServiceLoader.load(Exporter.class, Exporter.class.getClassLoader())
-                .findFirst()
-                .flatMap(exporter -> exporter.call(words, topology));
+        return Implementations.find(Exporter.class).flatMap(exporter -> exporter.call(words, topology));
     }
 
     Optional<CommandCalled> call(List<String> words, Topology topology);

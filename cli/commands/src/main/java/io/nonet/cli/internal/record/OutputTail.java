@@ -8,6 +8,7 @@ import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.observe.Observation.CommandOutput;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Redaction;
+import io.nonet.support.internal.MessageText;
 import java.io.ByteArrayOutputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -133,7 +134,7 @@ public final class OutputTail {
                 .map(line -> stored.contains(line)
                         ? "[secret:" + SecretMask.VALUE + "_" + (stored.indexOf(line) + 1) + "]"
                         : line.stripTrailing())
-                .map(line -> line.length() > LONGEST_LINE ? line.substring(0, LONGEST_LINE) + "…" : line)
+                .map(line -> MessageText.shortened(line, LONGEST_LINE))
                 .toList();
         return lines.subList(Math.max(0, lines.size() - MOST_LINES), lines.size());
     }

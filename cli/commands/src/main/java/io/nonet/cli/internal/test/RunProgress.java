@@ -1,6 +1,5 @@
 package io.nonet.cli.internal.test;
 
-import io.nonet.cli.internal.command.HumanText;
 import io.nonet.cli.internal.command.Terminal;
 import io.nonet.cli.internal.host.StepPrinter;
 import io.nonet.observe.FaultStage;
@@ -19,6 +18,7 @@ import io.nonet.observe.Verdict;
 import io.nonet.reports.internal.html.Survival;
 import io.nonet.reports.model.FaultReport;
 import io.nonet.reports.model.internal.Words;
+import io.nonet.support.internal.MessageText;
 import io.nonet.support.internal.VisibleText;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -112,7 +112,7 @@ public final class RunProgress implements ObservationListener {
             return Optional.of("fault: " + FaultReport.inWords(fault));
         }
         if (observation instanceof Phase phase && phase.name().equals("ready")) {
-            return Optional.of("launched the cluster in " + HumanText.seconds(Duration.ofNanos(seen.nanos())));
+            return Optional.of("launched the cluster in " + MessageText.seconds(Duration.ofNanos(seen.nanos())));
         }
         if (observation instanceof Step step && step.isWarning()) {
             return Optional.of("warning: " + step.description());
@@ -146,7 +146,7 @@ public final class RunProgress implements ObservationListener {
 
     private static Optional<String> text(Observation observation) {
         if (observation instanceof Step step) {
-            String took = step.duration().map(HumanText::seconds).orElse("");
+            String took = step.duration().map(MessageText::seconds).orElse("");
             return Optional.of(step.description() + "  "
                     + step.error()
                             .map(error -> "FAILED after " + took + ": " + error)
@@ -170,7 +170,7 @@ public final class RunProgress implements ObservationListener {
                     tried.disturbance() + job + ", survived: " + Survival.word(tried) + " – " + tried.reason());
         }
         if (observation instanceof Phase phase) {
-            return Optional.of("[" + phase.name() + "]  " + HumanText.seconds(phase.duration()));
+            return Optional.of("[" + phase.name() + "]  " + MessageText.seconds(phase.duration()));
         }
         if (observation instanceof RunFinished finished && finished.verdict() != Verdict.PASSED) {
             return Optional.of(finished.verdict() + ": " + finished.reason());

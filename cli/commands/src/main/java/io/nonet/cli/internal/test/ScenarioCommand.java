@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.nonet.cli.internal.command.CliCommand;
 import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.cli.internal.command.HelpGroups;
-import io.nonet.cli.internal.command.HumanText;
 import io.nonet.cli.internal.command.Table;
 import io.nonet.cli.internal.host.CommandReport;
 import io.nonet.cli.internal.launch.CloudLaunch;
@@ -19,7 +18,9 @@ import io.nonet.image.internal.ImageRecipe;
 import io.nonet.junit.annotations.internal.ScenarioDescription;
 import io.nonet.junit.internal.Scenario;
 import io.nonet.scenarios.internal.Mistakes;
+import io.nonet.support.internal.MessageText;
 import io.nonet.support.internal.NearestWord;
+import io.nonet.support.internal.ShellWord;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Layout;
 import io.nonet.topology.Topology;
@@ -109,7 +110,7 @@ public final class ScenarioCommand extends CliCommand {
                         + topology.nomadServers().size() + " servers");
                 int clients = topology.nomadClients().size();
                 if (clients > 0) {
-                    lines.add(HumanText.count(clients, "client"));
+                    lines.add(MessageText.count(clients, "client"));
                 }
             }
             if (topology.acl()) {
@@ -302,8 +303,7 @@ public final class ScenarioCommand extends CliCommand {
                 cloud.dryRun(context, shared, false);
                 return ExitCode.OK;
             }
-            String command =
-                    "./nonet scenario run " + String.join(" ", names) + " " + HumanText.commandLine(cloud.words());
+            String command = "./nonet scenario run " + String.join(" ", names) + " " + ShellWord.line(cloud.words());
             return cloud.run(context, shared, command, name -> {
                 Topology found = context.open(name).topology();
                 topologies.replaceAll((scenario, planned) -> found);

@@ -9,7 +9,6 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectUniqu
 
 import io.nonet.cli.internal.command.CliContext;
 import io.nonet.cli.internal.command.ExitCode;
-import io.nonet.cli.internal.command.HumanText;
 import io.nonet.cli.internal.command.Table;
 import io.nonet.cli.internal.command.Terminal;
 import io.nonet.cli.internal.host.CommandReport;
@@ -24,6 +23,7 @@ import io.nonet.observe.Verdict;
 import io.nonet.reports.model.internal.Words;
 import io.nonet.scenarios.internal.bugs.Bug;
 import io.nonet.scenarios.internal.bugs.BugShown;
+import io.nonet.support.internal.MessageText;
 import io.nonet.topology.Topology;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -161,7 +161,7 @@ record ScenarioRunner(
     private String introduction(ScenarioDescription scenario) {
         Topology topology = topologies.getOrDefault(scenario.name(), scenario.topology());
         return "Scenario " + scenario.name() + " runs on "
-                + HumanText.count(topology.nodes().size(), "node") + " with mutual TLS, linked through Toxiproxy.";
+                + MessageText.count(topology.nodes().size(), "node") + " with mutual TLS, linked through Toxiproxy.";
     }
 
     /** Leaves out the tests that need more than the topology has, such as those of Consul where there is none. Each is a gap. */
@@ -292,7 +292,7 @@ record ScenarioRunner(
                 }
                 summary.lines().forEach(line -> say("  " + line));
                 summary = new CaseSummary();
-                say("  " + outcome.word() + " in " + HumanText.seconds(took));
+                say("  " + outcome.word() + " in " + MessageText.seconds(took));
                 folder = Optional.empty();
             }
         }
@@ -365,7 +365,7 @@ record ScenarioRunner(
                                 .map(count -> count.getValue() + " " + count.getKey())
                                 .collect(joining(", "));
                         Duration took = results.stream().map(TestOutcome::took).reduce(Duration.ZERO, Duration::plus);
-                        lines.add(scenario + ": " + counts + " in " + HumanText.duration(took));
+                        lines.add(scenario + ": " + counts + " in " + MessageText.duration(took));
                         results.stream()
                                 .filter(test -> test.code() != ExitCode.OK)
                                 .forEach(test ->

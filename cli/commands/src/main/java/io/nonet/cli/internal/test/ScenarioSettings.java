@@ -4,6 +4,7 @@ import io.nonet.cli.internal.command.HumanText;
 import io.nonet.cli.internal.command.KeyOptions;
 import io.nonet.cli.internal.settings.RunKeys;
 import io.nonet.cluster.Keep;
+import io.nonet.support.internal.ShellWord;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +26,7 @@ final class ScenarioSettings extends KeyOptions {
         String repeat = "./nonet scenario run {scenario} --seed {seed}"
                 + cluster().map(name -> " --cluster " + name).orElse("");
         options.forEach((scenario, words) ->
-                System.setProperty("nonet.repeat." + scenario, (repeat + " " + HumanText.commandLine(words)).strip()));
+                System.setProperty("nonet.repeat." + scenario, (repeat + " " + ShellWord.line(words)).strip()));
         System.setProperty("nonet.runs", workingDirectory.resolve("runs").toString());
         System.setProperty("nonet.keep", HumanText.word(keep));
         System.setProperty("nonet.repeat", repeat);

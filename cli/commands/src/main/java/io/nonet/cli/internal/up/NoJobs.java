@@ -1,16 +1,15 @@
 package io.nonet.cli.internal.up;
 
-import io.nonet.cli.internal.settings.Settings;
-import io.nonet.cli.internal.settings.TopologyChoice;
-import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 
 /** What {@code nonet up} is given in a build without the checker. */
 @Command
 final class NoJobs implements UpJobs {
+
     @Override
-    public boolean areGiven() {
-        return false;
+    public Optional<Given> given() {
+        return Optional.empty();
     }
 
     @Override
@@ -19,20 +18,5 @@ final class NoJobs implements UpJobs {
     }
 
     @Override
-    public List<String> words() {
-        return List.of();
-    }
-
-    @Override
     public void requireNoOptions() {}
-
-    @Override
-    public TopologyChoice choose(Settings ofTopology) {
-        throw new IllegalStateException("No job is given");
-    }
-
-    @Override
-    public Read read() {
-        throw new IllegalStateException("No job is given");
-    }
 }

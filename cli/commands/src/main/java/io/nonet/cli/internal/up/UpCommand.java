@@ -6,7 +6,6 @@ import io.nonet.cli.internal.command.CliCommand;
 import io.nonet.cli.internal.command.CliCommand.ClusterCommand;
 import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.cli.internal.command.HelpGroups;
-import io.nonet.cli.internal.command.HumanText;
 import io.nonet.cli.internal.command.NameOption;
 import io.nonet.cli.internal.dashboard.DashboardCommand;
 import io.nonet.cli.internal.host.InputFile;
@@ -22,6 +21,7 @@ import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Keep;
 import io.nonet.cluster.internal.ClusterDirectory;
 import io.nonet.cluster.internal.Lease;
+import io.nonet.cluster.internal.NamedVersions;
 import io.nonet.cluster.internal.Project;
 import io.nonet.cluster.internal.ProvisionedCluster;
 import io.nonet.cluster.internal.running.RunningCluster;
@@ -29,6 +29,9 @@ import io.nonet.digitalocean.internal.Binaries;
 import io.nonet.digitalocean.internal.Quote;
 import io.nonet.jobs.internal.KeptData;
 import io.nonet.jobs.internal.prepare.EnvoyImages;
+import io.nonet.support.internal.Implementations;
+import io.nonet.support.internal.MessageText;
+import io.nonet.support.internal.ShellWord;
 import io.nonet.topology.Agent;
 import io.nonet.topology.ConfigurationFile;
 import io.nonet.topology.Topology;
@@ -41,7 +44,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.ServiceLoader;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -141,9 +143,7 @@ public final class UpCommand extends CliCommand {
     private final TopologyOptions options = TopologyOptions.withNoNomad();
 
     @Mixin
-    private final UpJobs jobOptions = ServiceLoader.load(UpJobs.class, UpJobs.class.getClassLoader())
-            .findFirst()
-            .orElseGet(NoJobs::new);
+    private final UpJobs jobOptions = Implementations.find(UpJobs.class).orElseGet(NoJobs::new);
 
     @Mixin
     private final ProviderOption provider = new ProviderOption();
@@ -177,19 +177,20 @@ public final class UpCommand extends CliCommand {
         Settings given = binaries.filter(provider::isWord).isPresent()
                 ? options.settings().without(List.of(TopologyKeys.BINARIES))
                 : options.settings();
-        if (jobOptions.areGiven()) {
-            choice = jobOptions.choose(given);
+        Optional<UpJobs.Given> named = jobOptions.given();
+        if (named.isPresent()) {
+            choice = named.get().choose(given);
         } else {
             jobOptions.requireNoOptions();
             choice = new TopologyChoice(context.host(), given);
         }
-        Optional<ProvisionedCluster> running = jobOptions.areGiven() && !dryRun ? running() : Optional.empty();
+        Optional<ProvisionedCluster> running = named.isPresent() && !dryRun ? running() : Optional.empty();
         if (running.isPresent()) {
             context.clustersOf(running.get().name()).requireNotStopped(running.get());
             choice().passOverAgentsFiles();
         }
         Topology chosen = topology();
-        Optional<UpJobs.Read> jobs = jobOptions.areGiven() ? Optional.of(jobOptions.read()) : Optional.empty();
+        Optional<UpJobs.Read> jobs = named.map(UpJobs.Given::read);
         if (running.isPresent()) {
             requireLaunchedAs(chosen, running.get());
             return finish(running.get().name(), jobs);
@@ -282,21 +283,23 @@ public final class UpCommand extends CliCommand {
     }
 
     private static String describe(Topology topology) {
-        return TopologyFile.write(topology.withName(Topology.nineNodes().name()).withVersions(topology.versions()))
+        return TopologyFile.write(NamedVersions.pinned(
+                        topology.withName(Topology.nineNodes().name())))
                 + topology.configuration().stream().map(ConfigurationFile::text).toList();
     }
 
     private String repeatCommand(Topology topology) {
-        String typed = jobOptions.areGiven()
-                ? "./nonet up "
-                        + HumanText.commandLine(Stream.of(
-                                        jobOptions.words(),
+        String typed = jobOptions
+                .given()
+                .map(jobs -> "./nonet up "
+                        + ShellWord.line(Stream.of(
+                                        jobs.words(),
                                         name == null ? List.<String>of() : List.of("--name", name),
                                         options.settings().words(TopologyKeys.ALL))
                                 .flatMap(List::stream)
-                                .toList())
-                : typedCommandLine();
-        return (typed + " " + HumanText.commandLine(choice().untypedWords(topology))).strip();
+                                .toList()))
+                .orElseGet(this::typedCommandLine);
+        return (typed + " " + ShellWord.line(choice().untypedWords(topology))).strip();
     }
 
     private Topology topology() {
@@ -354,7 +357,7 @@ public final class UpCommand extends CliCommand {
     }
 
     private void report(ClusterStatus status) {
-        if (json && !jobOptions.areGiven()) {
+        if (json && jobOptions.given().isEmpty()) {
             terminal.print(status.json().toPrettyString());
         } else if (!json) {
             terminal.say("");
@@ -364,8 +367,8 @@ public final class UpCommand extends CliCommand {
 
     private void require(String option, Duration value, Duration longest) {
         if (value.compareTo(SHORTEST) < 0 || value.compareTo(longest) > 0) {
-            throw wrong(option + ": expected from " + HumanText.duration(SHORTEST) + " to "
-                    + HumanText.duration(longest) + ", found " + value.toSeconds() + " s");
+            throw wrong(option + ": expected from " + MessageText.duration(SHORTEST) + " to "
+                    + MessageText.duration(longest) + ", found " + value.toSeconds() + " s");
         }
     }
 }

@@ -9,23 +9,26 @@ import java.util.Optional;
 /** The jobs that {@code nonet up} starts, as a mixin with their options. The checker implements it. */
 public interface UpJobs {
 
-    /** Whether the command line names any job. */
-    boolean areGiven();
-
     /** The names of its options, with spaces between them. */
     String options();
-
-    /** Its part of the command line. */
-    List<String> words();
 
     /** Refuses an option for jobs, if there is no job. */
     void requireNoOptions();
 
-    /** Returns the topology that these options choose, together with what the jobs' own file says of the cluster. */
-    TopologyChoice choose(Settings ofTopology);
+    /** The jobs that the command line names; empty if it names none. */
+    Optional<Given> given();
 
-    /** Reads the jobs. Call it after {@link #choose}. */
-    Read read();
+    /** Jobs whose files were not read yet. */
+    interface Given {
+        /** Their part of the command line. */
+        List<String> words();
+
+        /** Returns the topology that these options choose, together with what the jobs' own file says of the cluster. */
+        TopologyChoice choose(Settings ofTopology);
+
+        /** Reads the jobs. Call it after {@link #choose}. */
+        Read read();
+    }
 
     /** Jobs whose files were read. */
     interface Read {

@@ -11,6 +11,7 @@ import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Machines;
 import io.nonet.cluster.internal.ProvisionedCluster;
+import io.nonet.cluster.internal.Words;
 import io.nonet.cluster.internal.launch.ExistingClusters;
 import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.observe.Timeline;
@@ -137,7 +138,7 @@ public record ClusterStatus(CheckedStatus status, boolean throughTunnels) {
                                 .filter(any -> !throughTunnels)
                                 .map(found -> ", at " + found.url())
                                 .orElse("") + "; nonet env sets its root token."));
-        lines.add("Versions: " + HumanText.versions(topology()) + ".");
+        lines.add("Versions: " + Words.versions(topology()) + ".");
         status.warnings().forEach(warning -> lines.add("Warning: " + warning));
         lines.add("Cluster " + name() + (ready() ? " is ready" : " is not ready")
                 + status.expires()

@@ -2,18 +2,18 @@ package io.nonet.cli.internal.use;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.nonet.chaos.link.internal.ListedService;
 import io.nonet.cli.internal.command.CliCommand.ClusterCommand;
 import io.nonet.cli.internal.command.ExitCode;
-import io.nonet.cli.internal.command.HumanText;
 import io.nonet.cli.internal.command.NameOption;
 import io.nonet.cli.internal.use.ServiceLookup.Instances;
-import io.nonet.cli.internal.use.ServiceLookup.Service;
 import io.nonet.client.internal.Json;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
 import io.nonet.jobs.internal.relay.Forwarder;
 import io.nonet.jobs.internal.relay.Relay;
 import io.nonet.jobs.internal.relay.Target;
+import io.nonet.support.internal.MessageText;
 import io.nonet.support.internal.NearestWord;
 import io.nonet.topology.Agent;
 import java.io.UncheckedIOException;
@@ -77,7 +77,7 @@ public final class ForwardCommand extends ClusterCommand {
         }
         FollowedCluster cluster = new FollowedCluster(context, name());
         ServiceLookup lookup = new ServiceLookup(cluster);
-        Service service = find(cluster, lookup);
+        ListedService service = find(cluster, lookup);
         return UntilInterrupted.run(running -> {
             try (Forwarding forwarding = new Forwarding(cluster, lookup, service)) {
                 forwarding.start();
@@ -90,8 +90,8 @@ public final class ForwardCommand extends ClusterCommand {
         });
     }
 
-    private Service find(FollowedCluster cluster, ServiceLookup lookup) {
-        List<Service> known = new ArrayList<>();
+    private ListedService find(FollowedCluster cluster, ServiceLookup lookup) {
+        List<ListedService> known = new ArrayList<>();
         List<String> silent = new ArrayList<>();
         for (Agent agent : cluster.now().topology().agents()) {
             lookup.listedIn(agent).ifPresentOrElse(known::addAll, () -> silent.add(agent.title()));
@@ -99,7 +99,7 @@ public final class ForwardCommand extends ClusterCommand {
         if (named(known, wanted, namespace).isEmpty()) {
             known.addAll(lookup.declared());
         }
-        List<Service> named = named(known, wanted, namespace);
+        List<ListedService> named = named(known, wanted, namespace);
         if (named.isEmpty() && !silent.isEmpty()) {
             throw new EnvironmentUnusableException(
                     "Cannot look for service " + wanted + ": no server of " + String.join(" or ", silent) + " answers.",
@@ -108,7 +108,9 @@ public final class ForwardCommand extends ClusterCommand {
         if (named.isEmpty()) {
             throw wrong("cluster " + name() + " has no service " + wanted
                     + (namespace == null ? "" : " in Nomad's namespace " + namespace) + "."
-                    + NearestWord.to(wanted, known.stream().map(Service::name).toList())
+                    + NearestWord.to(
+                                    wanted,
+                                    known.stream().map(ListedService::name).toList())
                             .filter(word -> !word.equals(wanted))
                             .map(word -> " Did you mean " + word + "?")
                             .orElse("")
@@ -122,19 +124,24 @@ public final class ForwardCommand extends ClusterCommand {
     }
 
     /** The services of this name: that in Consul first, then that in Nomad's default namespace. */
-    static List<Service> named(List<Service> known, String name, @Nullable String namespace) {
+    static List<ListedService> named(List<ListedService> known, String name, @Nullable String namespace) {
         return known.stream()
                 .filter(one -> one.name().equals(name))
                 .filter(one -> namespace == null || one.namespace().equals(Optional.of(namespace)))
                 .distinct()
-                .sorted(Comparator.comparing((Service one) -> one.namespace().isPresent())
+                .sorted(Comparator.comparing(
+                                (ListedService one) -> one.namespace().isPresent())
                         .thenComparing(one -> !one.namespace().equals(Optional.of("default")))
-                        .thenComparing(Service::toString))
+                        .thenComparing(ListedService::toString))
                 .toList();
     }
 
-    private static String listed(List<Service> services) {
-        return services.stream().map(Service::toString).distinct().sorted().collect(Collectors.joining(", "));
+    private static String listed(List<ListedService> services) {
+        return services.stream()
+                .map(ListedService::toString)
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(", "));
     }
 
     /** Returns a text such as {@code 2 healthy instances: …; 1 fails its checks}. */
@@ -142,7 +149,7 @@ public final class ForwardCommand extends ClusterCommand {
         List<Target> healthy = instances.healthy();
         return (healthy.isEmpty()
                         ? "no instance to connect to, so new connections are closed"
-                        : HumanText.count(healthy.size(), "healthy instance") + ": "
+                        : MessageText.count(healthy.size(), "healthy instance") + ": "
                                 + healthy.stream().map(Target::toString).collect(Collectors.joining(", ")))
                 + (instances.unhealthy() == 0 ? "" : "; " + instances.unhealthy() + " not healthy")
                 + (instances.unreachable().isEmpty()
@@ -166,12 +173,12 @@ public final class ForwardCommand extends ClusterCommand {
         /** Connections wait for the start in the port's backlog. */
         private volatile Optional<Relay> relay = Optional.empty();
 
-        private Service service;
+        private ListedService service;
         private Optional<Instances> shown = Optional.empty();
         private boolean isAnswered = true;
         private boolean hadRelay = true;
 
-        Forwarding(FollowedCluster cluster, ServiceLookup lookup, Service service) {
+        Forwarding(FollowedCluster cluster, ServiceLookup lookup, ListedService service) {
             this.cluster = cluster;
             this.lookup = lookup;
             this.service = service;

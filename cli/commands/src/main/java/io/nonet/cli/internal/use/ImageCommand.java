@@ -10,6 +10,7 @@ import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.docker.internal.ImageName;
 import io.nonet.jobs.internal.image.ClusterImages;
 import io.nonet.jobs.internal.image.MissingImageException;
+import io.nonet.support.internal.MessageText;
 import io.nonet.topology.Driver;
 import io.nonet.topology.NodeSpec;
 import java.util.ArrayList;
@@ -85,8 +86,8 @@ public final class ImageCommand extends CliCommand {
         private int load(ClusterImages clients, ImageName image, int count) {
             try {
                 boolean wasLacking = clients.provide(image);
-                terminal.print(image + " is on " + count + (count == 1 ? " client" : " clients")
-                        + (wasLacking ? "." : " already."));
+                terminal.print(
+                        image + " is on " + MessageText.count(count, "client") + (wasLacking ? "." : " already."));
             } catch (MissingImageException e) {
                 terminal.say("nonet: Cannot load the image " + image + ", " + e.getMessage());
                 terminal.say("  What to do: " + e.remedy() + ".");

@@ -2,7 +2,6 @@ package io.nonet.cli.internal.use;
 
 import io.nonet.cli.internal.command.CliCommand.ClusterCommand;
 import io.nonet.cli.internal.command.ExitCode;
-import io.nonet.cli.internal.command.HumanText;
 import io.nonet.cli.internal.command.NameOption;
 import io.nonet.cli.internal.use.WriteLoad.Counts;
 import io.nonet.client.ApiException;
@@ -10,6 +9,7 @@ import io.nonet.client.ClientException;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.internal.RepeatedWork;
+import io.nonet.support.internal.MessageText;
 import io.nonet.topology.Agent;
 import java.time.Duration;
 import java.util.List;
@@ -159,8 +159,8 @@ public final class LoadCommand extends ClusterCommand {
 
     private int run(FollowedCluster cluster, Agent agent, LoadedStore store, UntilInterrupted running) {
         tryOneWrite(agent, store);
-        terminal.say("Writing " + LoadResult.number(rate) + " values of " + HumanText.count(size, "byte")
-                + " a second to " + HumanText.count(keys, agent == Agent.CONSUL ? "key" : "variable") + " below "
+        terminal.say("Writing " + LoadResult.number(rate) + " values of " + MessageText.count(size, "byte")
+                + " a second to " + MessageText.count(keys, agent == Agent.CONSUL ? "key" : "variable") + " below "
                 + store.prefix + " in " + agent.title() + ". Press Ctrl-C to end early.");
         ExecutorService writers = Executors.newFixedThreadPool(Math.min(AT_ONCE, MEMORY / size));
         RecordedWrites writes =
@@ -201,7 +201,7 @@ public final class LoadCommand extends ClusterCommand {
             store.write(0);
         } catch (ClientException | MachineException e) {
             if (e instanceof ApiException answer && LoadedStore.isRefusal(answer)) {
-                throw wrong(agent.title() + " refuses a value of " + HumanText.count(size, "byte") + ": "
+                throw wrong(agent.title() + " refuses a value of " + MessageText.count(size, "byte") + ": "
                         + (answer.status() == 404
                                 ? "this version has no variables"
                                 : answer.body().strip()));
@@ -221,7 +221,7 @@ public final class LoadCommand extends ClusterCommand {
             Duration time = load.elapsed();
             Duration since = time.minus(shownAt);
             if (since.compareTo(BETWEEN_LINES) >= 0) {
-                terminal.say(HumanText.duration(time) + " of " + HumanText.duration(length) + ": "
+                terminal.say(MessageText.duration(time) + " of " + MessageText.duration(length) + ": "
                         + LoadResult.number((now.acknowledged() - shown.acknowledged()) * 1e9 / since.toNanos())
                         + " writes a second, " + (now.failures() - shown.failures()) + " failed, "
                         + (now.notSent() - shown.notSent()) + " not sent");

@@ -1,9 +1,9 @@
 package io.nonet.cli.internal.use;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.nonet.cli.internal.command.HumanText;
 import io.nonet.cli.internal.use.WriteLoad.Counts;
 import io.nonet.client.internal.Json;
+import io.nonet.support.internal.MessageText;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.Duration;
@@ -45,8 +45,8 @@ record LoadResult(double asked, Duration ran, Counts counts) {
 
     List<String> lines() {
         List<String> lines = new ArrayList<>();
-        lines.add("acknowledged  " + HumanText.count(counts.acknowledged(), "write") + " in "
-                + HumanText.seconds(length()) + ": " + number(reached()) + " a second, of " + number(asked)
+        lines.add("acknowledged  " + MessageText.count(counts.acknowledged(), "write") + " in "
+                + MessageText.seconds(length()) + ": " + number(reached()) + " a second, of " + number(asked)
                 + " asked for");
         lines.add("failed        " + counts.failures()
                 + (counts.failed().isEmpty()
@@ -60,7 +60,7 @@ record LoadResult(double asked, Duration ran, Counts counts) {
             lines.add(
                     "latency       median " + millis(0.5) + ", 99 % within " + millis(0.99) + ", longest " + millis(1));
         }
-        lines.add("longest gap   " + HumanText.seconds(counts.longestGap()));
+        lines.add("longest gap   " + MessageText.seconds(counts.longestGap()));
         return lines;
     }
 

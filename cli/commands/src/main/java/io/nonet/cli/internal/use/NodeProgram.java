@@ -1,6 +1,6 @@
 package io.nonet.cli.internal.use;
 
-import io.nonet.cluster.internal.ShellWord;
+import io.nonet.support.internal.ShellWord;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Port;
 

@@ -1,5 +1,7 @@
 package io.nonet.cli.internal.use;
 
+import io.nonet.chaos.link.internal.ListedService;
+import io.nonet.chaos.link.internal.ServiceCatalog;
 import io.nonet.client.ClientException;
 import io.nonet.client.consul.Consistency;
 import io.nonet.client.consul.ConsulClient;
@@ -9,9 +11,7 @@ import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Parallel;
-import io.nonet.cluster.internal.TimeoutRetry;
 import io.nonet.cluster.internal.running.AgentSystem;
-import io.nonet.cluster.internal.running.RunningCluster;
 import io.nonet.jobs.internal.discovery.Instance;
 import io.nonet.jobs.internal.discovery.NomadService;
 import io.nonet.jobs.internal.model.JobReader;
@@ -21,15 +21,13 @@ import io.nonet.topology.NodeSpec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -37,32 +35,8 @@ import java.util.stream.Collectors;
  * thread-safe.
  */
 final class ServiceLookup {
-    /** A server that is frozen or cut off must not hold up the question to the next. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private static final String ALL_NAMESPACES = "*";
-
-    /**
-     * A service by its name and where it is listed.
-     *
-     * @param namespace Nomad's; empty for a service in Consul
-     */
-    record Service(String name, Optional<String> namespace) {
-        Agent provider() {
-            return namespace.isPresent() ? Agent.NOMAD : Agent.CONSUL;
-        }
-
-        @Override
-        public String toString() {
-            return name + " ("
-                    + provider().title()
-                    + namespace
-                            .filter(one -> !one.equals("default"))
-                            .map(one -> ", namespace " + one)
-                            .orElse("")
-                    + ")";
-        }
-    }
 
     /**
      * What the servers say of a service.
@@ -77,10 +51,7 @@ final class ServiceLookup {
 
     private final FollowedCluster cluster;
 
-    /** The server that has answered last. */
-    private final Map<Agent, NodeSpec> answering = new EnumMap<>(Agent.class);
-
-    private final Map<Service, NomadService> inNomad = new HashMap<>();
+    private final Map<ListedService, NomadService> inNomad = new HashMap<>();
 
     /** By allocation. */
     private final Map<String, Map<Integer, Integer>> publishedPorts = new ConcurrentHashMap<>();
@@ -90,30 +61,31 @@ final class ServiceLookup {
     }
 
     /** Returns the services that one of the systems lists; empty if none of its servers answers. Needs no leader. */
-    Optional<List<Service>> listedIn(Agent agent) {
-        return ask(
-                agent,
-                (server, limit) -> agent == Agent.CONSUL
-                        ? consul(server, limit).with(Consistency.STALE).catalog().services().keySet().stream()
-                                .map(name -> new Service(name, Optional.empty()))
-                                .toList()
-                        : nomad(server, limit, ALL_NAMESPACES).stale().services().names().entrySet().stream()
-                                .flatMap(names -> names.getValue().stream()
-                                        .map(name -> new Service(name, Optional.of(names.getKey()))))
-                                .toList());
+    Optional<List<ListedService>> listedIn(Agent agent) {
+        return ifAnswered(() -> catalog().listedIn(agent));
+    }
+
+    /** Returns those services of a system that belong to jobs; none if no server answers. */
+    List<ListedService> ofJobs(Agent agent) {
+        return ifAnswered(() -> catalog().ofJobs(agent)).orElse(List.of());
+    }
+
+    private ServiceCatalog catalog() {
+        return new ServiceCatalog(cluster.now(), cluster.now().systems());
     }
 
     /** Returns the services of the jobs that are not stopped, which may have no instance yet. */
-    List<Service> declared() {
+    List<ListedService> declared() {
         return ask(
                         Agent.NOMAD,
+                        false,
                         (server, limit) -> nomad(server, limit, ALL_NAMESPACES).stale().jobs().list().stream()
                                 .filter(job -> !job.stop() && job.parentId().isEmpty())
                                 .flatMap(job ->
                                         nomad(server, limit, job.namespace()).stale().jobs().spec(job.id()).stream())
                                 .flatMap(spec -> JobReader.read(spec).allServices().stream()
                                         .filter(block -> !block.hasVariableInName())
-                                        .map(block -> new Service(
+                                        .map(block -> new ListedService(
                                                 block.name(),
                                                 Optional.of(spec.namespace()).filter(any -> block.isInNomad()))))
                                 .toList())
@@ -125,7 +97,7 @@ final class ServiceLookup {
      *
      * @param mayBeStale whether a server without a leader may answer
      */
-    Optional<Instances> instances(Service service, boolean mayBeStale) {
+    Optional<Instances> instances(ListedService service, boolean mayBeStale) {
         return ask(service.provider(), !mayBeStale, (server, limit) -> {
                     if (service.namespace().isEmpty()) {
                         return inConsul(
@@ -139,12 +111,12 @@ final class ServiceLookup {
     }
 
     /** Each instance, and whether it is healthy. */
-    private static Map<Instance, Boolean> inConsul(ConsulClient consul, Service service) {
+    private static Map<Instance, Boolean> inConsul(ConsulClient consul, ListedService service) {
         return consul.health().service(service.name()).stream()
                 .collect(Collectors.toMap(Instance::of, ServiceInstance::isPassing));
     }
 
-    private Map<Instance, Boolean> inNomad(NomadClient nomad, Service service) {
+    private Map<Instance, Boolean> inNomad(NomadClient nomad, ListedService service) {
         NomadService known = inNomad.computeIfAbsent(service, any -> new NomadService(service.name(), one -> false));
         List<Instance> listed = known.list(nomad);
         Parallel.forEach(listed, one -> known.readChecks(nomad, one));
@@ -198,29 +170,14 @@ final class ServiceLookup {
                         .findFirst());
     }
 
-    private <T> Optional<T> ask(Agent agent, BiFunction<NodeSpec, Duration, T> question) {
-        return ask(agent, false, question);
+    private <T> Optional<T> ask(Agent agent, boolean needsLeader, BiFunction<NodeSpec, Duration, T> question) {
+        AgentSystem system = cluster.now().systems().of(agent);
+        return ifAnswered(() -> system.askAnyServer(needsLeader, question));
     }
 
-    /** @param needsLeader whether a server keeps the question waiting while it has no leader, so that more time would not help */
-    private <T> Optional<T> ask(Agent agent, boolean needsLeader, BiFunction<NodeSpec, Duration, T> question) {
-        RunningCluster now = cluster.now();
-        AgentSystem system = now.systems().of(agent);
-        Set<NodeSpec> servers = new LinkedHashSet<>();
-        Optional.ofNullable(answering.remove(agent))
-                .filter(system.servers()::contains)
-                .ifPresent(servers::add);
-        servers.addAll(system.servers());
+    private static <T> Optional<T> ifAnswered(Supplier<T> question) {
         try {
-            return Optional.of(TimeoutRetry.firstOf(
-                    List.copyOf(servers),
-                    TIMEOUT,
-                    (server, limit) -> {
-                        T answer = question.apply(server, limit);
-                        answering.put(agent, server);
-                        return answer;
-                    },
-                    server -> needsLeader || !system.answers(server)));
+            return Optional.of(question.get());
         } catch (ClientException | MachineException | EnvironmentUnusableException e) {
             return Optional.empty();
         }

@@ -2,13 +2,12 @@ package io.nonet.cli.internal.use;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.nonet.chaos.link.internal.ListedService;
 import io.nonet.cli.internal.command.CliContext;
-import io.nonet.cli.internal.command.HumanText;
 import io.nonet.cli.internal.command.NameOption;
 import io.nonet.cli.internal.command.Table;
 import io.nonet.cli.internal.use.ServiceLookup.Instances;
-import io.nonet.cli.internal.use.ServiceLookup.Service;
-import io.nonet.cluster.internal.OwnServices;
+import io.nonet.support.internal.ShellWord;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -22,7 +21,7 @@ public final class ServiceTable {
      * @param instances empty if no server answers
      * @param command empty if its instances have no port on a node
      */
-    private record Row(Service service, Optional<Instances> instances, Optional<String> command) {
+    private record Row(ListedService service, Optional<Instances> instances, Optional<String> command) {
         Optional<Integer> healthy() {
             return instances.map(all -> all.healthy().size() + all.unreachable().size());
         }
@@ -32,17 +31,11 @@ public final class ServiceTable {
     public ServiceTable(CliContext context, String name) {
         FollowedCluster cluster = new FollowedCluster(context, name);
         ServiceLookup lookup = new ServiceLookup(cluster);
-        List<Service> services = new ArrayList<>(lookup.declared());
-        cluster.now()
-                .topology()
-                .agents()
-                .forEach(agent -> lookup.listedIn(agent).orElse(List.of()).stream()
-                        .filter(service -> !OwnServices.NAMES.contains(service.name())
-                                && !service.name().matches("vault|.*-sidecar-proxy"))
-                        .forEach(services::add));
-        for (Service service : services.stream()
+        List<ListedService> services = new ArrayList<>(lookup.declared());
+        cluster.now().topology().agents().forEach(agent -> services.addAll(lookup.ofJobs(agent)));
+        for (ListedService service : services.stream()
                 .distinct()
-                .sorted(Comparator.comparing(Service::toString))
+                .sorted(Comparator.comparing(ListedService::toString))
                 .toList()) {
             Optional<Instances> instances = lookup.instances(service, true);
             List<String> words = new ArrayList<>(List.of("forward", service.name()));
@@ -55,7 +48,7 @@ public final class ServiceTable {
             rows.add(new Row(
                     service,
                     instances,
-                    Optional.of("./nonet " + HumanText.commandLine(words) + NameOption.of(name))
+                    Optional.of("./nonet " + ShellWord.line(words) + NameOption.of(name))
                             .filter(any -> !hasNoPort)));
         }
     }

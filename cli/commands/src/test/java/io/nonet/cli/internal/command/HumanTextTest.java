@@ -3,6 +3,7 @@ package io.nonet.cli.internal.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nonet.support.internal.MessageText;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,13 +15,13 @@ class HumanTextTest {
     @ParameterizedTest
     @CsvSource({"PT71H59M, 2 d 23 h", "PT5H12M3S, 5 h 12 min", "PT12M3S, 12 min", "PT40.9S, 40 s", "PT-2H, 2 h 0 min"})
     void formatsDurations(Duration duration, String words) {
-        assertThat(HumanText.duration(duration)).isEqualTo(words);
+        assertThat(MessageText.duration(duration)).isEqualTo(words);
     }
 
     @Test
     void formatsSingularAndPlural() {
-        assertThat(HumanText.count(1, "machine")).isEqualTo("1 machine");
-        assertThat(HumanText.count(0, "machine")).isEqualTo("0 machines");
+        assertThat(MessageText.count(1, "machine")).isEqualTo("1 machine");
+        assertThat(MessageText.count(0, "machine")).isEqualTo("0 machines");
     }
 
     @ParameterizedTest

@@ -2,7 +2,7 @@ package io.nonet.cli.internal.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.cluster.internal.ShellWord;
+import io.nonet.support.internal.ShellWord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

@@ -2,7 +2,7 @@ package io.nonet.cli.internal.use;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.cli.internal.use.ServiceLookup.Service;
+import io.nonet.chaos.link.internal.ListedService;
 import io.nonet.jobs.internal.relay.Target;
 import java.net.ConnectException;
 import java.time.Duration;
@@ -47,10 +47,11 @@ class ForwardCommandTest {
 
     @Test
     void consulComesBeforeNomadUnlessANamespaceIsGiven() {
-        Service inConsul = new Service("web", Optional.empty());
-        Service inDefault = new Service("web", Optional.of("default"));
-        Service inApps = new Service("web", Optional.of("apps"));
-        List<Service> known = List.of(inApps, inDefault, new Service("db", Optional.empty()), inConsul, inApps);
+        ListedService inConsul = new ListedService("web", Optional.empty());
+        ListedService inDefault = new ListedService("web", Optional.of("default"));
+        ListedService inApps = new ListedService("web", Optional.of("apps"));
+        List<ListedService> known =
+                List.of(inApps, inDefault, new ListedService("db", Optional.empty()), inConsul, inApps);
 
         assertThat(ForwardCommand.named(known, "web", null)).containsExactly(inConsul, inDefault, inApps);
         assertThat(ForwardCommand.named(known, "web", "apps")).containsExactly(inApps);

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.nonet.cli.internal.command.HumanText;
 import io.nonet.cli.internal.use.EnvCommand.Change;
 import io.nonet.cli.internal.use.EnvCommand.EnvFormat;
+import io.nonet.support.internal.ShellWord;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -97,7 +97,7 @@ class ShellTest {
 
     @Test
     void quotesACommandLineOnlyWhereNeeded() {
-        assertThat(HumanText.commandLine(List.of("./nonet", "up", "--config", "my file.yaml", "--name=x")))
+        assertThat(ShellWord.line(List.of("./nonet", "up", "--config", "my file.yaml", "--name=x")))
                 .isEqualTo("./nonet up --config 'my file.yaml' --name=x");
     }
 

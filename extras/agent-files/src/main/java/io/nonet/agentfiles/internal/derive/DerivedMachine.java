@@ -1,6 +1,7 @@
 package io.nonet.agentfiles.internal.derive;
 
 import io.nonet.agentfiles.internal.derive.FolderMessages.Obstacle;
+import io.nonet.support.internal.MessageText;
 import io.nonet.topology.Agent;
 import io.nonet.topology.ClientSettings;
 import io.nonet.topology.Link;
@@ -91,7 +92,7 @@ record DerivedMachine(Optional<ConfiguredAgent> consul, Optional<ConfiguredAgent
             remarks.assumeCount(
                     role,
                     count,
-                    count + " " + title + (count == 1 ? " server" : " servers") + " in place of " + stated
+                    MessageText.count(count, title + " server") + " in place of " + stated
                             + ", since Nonet launches 1, 3 or 5");
         }
         if (kinds.size() > 1 && kinds.size() < count) {

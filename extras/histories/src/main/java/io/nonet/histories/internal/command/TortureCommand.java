@@ -10,7 +10,6 @@ import io.nonet.chaos.internal.schedule.Weights;
 import io.nonet.cli.internal.command.CliCommand.ClusterCommand;
 import io.nonet.cli.internal.command.ExitCode;
 import io.nonet.cli.internal.command.HelpGroups;
-import io.nonet.cli.internal.command.HumanText;
 import io.nonet.cli.internal.command.NameOption;
 import io.nonet.cli.internal.fault.NoRepair;
 import io.nonet.cli.internal.fault.Undisturbed;
@@ -33,6 +32,8 @@ import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.OutputFile;
 import io.nonet.observe.internal.OutputFormat;
 import io.nonet.support.internal.FileErrors;
+import io.nonet.support.internal.MessageText;
+import io.nonet.support.internal.ShellWord;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.internal.LeftOutSettings;
@@ -166,7 +167,7 @@ public final class TortureCommand extends ClusterCommand {
             throw wrong("--schedule: expected without --seed, --for, --faults and --overlap");
         }
         if (length.compareTo(LONGEST) > 0) {
-            throw new TopologyException("length of a schedule", "at most 1 d", HumanText.duration(length));
+            throw new TopologyException("length of a schedule", "at most 1 d", MessageText.duration(length));
         }
         if (file == null) {
             // Checks the options before it connects to the cluster.
@@ -383,6 +384,6 @@ public final class TortureCommand extends ClusterCommand {
         if (check != null) {
             words.addAll(List.of("--check", check));
         }
-        return HumanText.commandLine(words);
+        return ShellWord.line(words);
     }
 }

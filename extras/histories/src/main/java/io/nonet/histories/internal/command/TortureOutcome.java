@@ -16,6 +16,7 @@ import io.nonet.histories.internal.workload.Workload;
 import io.nonet.observe.Observation.RunFinished;
 import io.nonet.observe.Verdict;
 import io.nonet.reports.model.internal.Words;
+import io.nonet.support.internal.MessageText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -68,7 +69,7 @@ record TortureOutcome(ScheduleResult result, Optional<WorkloadResult> workload, 
         String reason = failure()
                 .map(failure -> failure.words)
                 .orElse("every fault took effect and was healed, and the cluster is ready again");
-        return reason + " (" + HumanText.count(result.schedule().entries().size(), "fault") + ": "
+        return reason + " (" + MessageText.count(result.schedule().entries().size(), "fault") + ": "
                 + result.events(What.PROVED).size() + " confirmed, "
                 + result.events(What.VACUOUS).size() + " without effect, "
                 + result.events(What.NOT_INJECTED).size() + " not injected"
@@ -131,7 +132,7 @@ record TortureOutcome(ScheduleResult result, Optional<WorkloadResult> workload, 
             lines.add("requests before the first fault: " + load.before());
             lines.add("requests while a fault was active: " + load.meanwhile());
             load.windows().forEach(window -> lines.add("requests while " + window + ": " + window.calls()));
-            lines.add("longest time without a successful request: " + HumanText.seconds(load.longestGap()));
+            lines.add("longest time without a successful request: " + MessageText.seconds(load.longestGap()));
             return lines;
         }
     }

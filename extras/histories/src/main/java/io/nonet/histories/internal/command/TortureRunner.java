@@ -9,7 +9,6 @@ import io.nonet.chaos.internal.schedule.ScheduleResult;
 import io.nonet.chaos.internal.schedule.Shrinker;
 import io.nonet.chaos.internal.schedule.Shrinker.Shrunk;
 import io.nonet.cli.internal.command.CliContext;
-import io.nonet.cli.internal.command.HumanText;
 import io.nonet.cli.internal.command.Terminal;
 import io.nonet.cli.internal.host.InterruptHandler;
 import io.nonet.cli.internal.host.UserShell;
@@ -33,6 +32,7 @@ import io.nonet.observe.Timeline;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.Repair;
 import io.nonet.reports.model.internal.Words;
+import io.nonet.support.internal.MessageText;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -148,7 +148,7 @@ final class TortureRunner implements AutoCloseable {
             runningWorkload = running;
             awaitRequests(running, workload.floor());
             terminal.print("workload " + workload.word() + ": "
-                    + HumanText.count(running.acknowledgedSince(running.prefix(), 0), "request")
+                    + MessageText.count(running.acknowledgedSince(running.prefix(), 0), "request")
                     + " succeeded before the first fault");
             ScheduleResult result = injectFaults(schedule);
             WorkloadResult judged = judge(running, workload, result.unready().isEmpty());
@@ -201,7 +201,8 @@ final class TortureRunner implements AutoCloseable {
     }
 
     private ScheduleResult injectFaults(Schedule schedule) {
-        String step = "run a schedule of " + HumanText.count(schedule.entries().size(), "fault");
+        String step =
+                "run a schedule of " + MessageText.count(schedule.entries().size(), "fault");
         long start = timeline.nanos();
         timeline.record(Step.started(step));
         ScheduleResult result = nemesis.run(schedule, OperationCall.RECOVERY, event -> {
@@ -287,7 +288,7 @@ final class TortureRunner implements AutoCloseable {
             return Optional.empty();
         }
         terminal.print("smallest schedule that failed, after trying "
-                + HumanText.count(smallerRuns, "smaller one")
+                + MessageText.count(smallerRuns, "smaller one")
                 + (shrunk.minimal() && !givenUp
                         ? "; it does not fail without any one of its faults:"
                         : "; there may be smaller ones:"));
@@ -310,7 +311,7 @@ final class TortureRunner implements AutoCloseable {
         smallerRuns++;
         handler.blockIfEnding();
         terminal.print("shrinking: run " + smallerRuns + " of at most " + MOST_ATTEMPTS + ", with "
-                + HumanText.count(smaller.entries().size(), "fault"));
+                + MessageText.count(smaller.entries().size(), "fault"));
         TortureOutcome outcome = run(smaller);
         boolean same = outcome.failure().filter(failure::equals).isPresent();
         terminal.print(same ? "it still fails: " + failure.words : "it does not fail in this way: " + outcome.reason());

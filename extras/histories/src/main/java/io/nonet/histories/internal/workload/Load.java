@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 
+import io.nonet.cluster.internal.LongestGap;
 import io.nonet.observe.FaultStage;
 import io.nonet.observe.Observation.Fault;
 import io.nonet.observe.Observation.Request;
@@ -16,7 +17,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -139,14 +139,8 @@ public record Load(Counted before, Counted meanwhile, List<Window> windows, Dura
     }
 
     private static Duration longestGap(List<Request> requests) {
-        long[] answers = requests.stream()
+        return LongestGap.among(requests.stream()
                 .filter(one -> one.outcome() == Outcome.OK)
-                .mapToLong(one -> one.startNanos() + one.latency().toNanos())
-                .sorted()
-                .toArray();
-        return Duration.ofNanos(IntStream.range(1, answers.length)
-                .mapToLong(i -> answers[i] - answers[i - 1])
-                .max()
-                .orElse(0));
+                .mapToLong(one -> one.startNanos() + one.latency().toNanos()));
     }
 }
