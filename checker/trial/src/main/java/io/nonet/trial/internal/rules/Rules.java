@@ -131,6 +131,7 @@ public final class Rules {
                     eachGroup(all(new DowntimeRules.OnlyInstance(), new DowntimeRules.LastEvent()))),
             eachGroup(all(
                     new ClientRules.Pinned(),
+                    new VersionRules.FixedBug(),
                     new VersionRules.OtherVersion(),
                     unlessFailed(new VersionRules.VersionNotNamed()))),
             new Excuses.OldFile(),

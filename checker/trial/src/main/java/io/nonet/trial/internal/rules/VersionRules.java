@@ -34,8 +34,8 @@ import java.util.stream.Stream;
 final class VersionRules {
     private VersionRules() {}
 
-    /** The group has met something that other versions of Nomad do differently. */
-    static final class OtherVersion implements Rule<GroupFacts> {
+    /** The group has met a bug that a later version of Nomad has fixed. */
+    static final class FixedBug implements Rule<GroupFacts> {
         @Override
         public void check(GroupFacts facts, Report report) {
             String nomad = facts.group.nomad();
@@ -45,11 +45,6 @@ final class VersionRules {
                             OTHER_VERSION,
                             bug.about(nomad) + " Nomad " + bug.versions().replaceFirst(".*< ", "")
                                     + " has fixed that, so try your own version with --nomad.");
-                }
-            }
-            for (VersionFact change : changes(facts, report)) {
-                if (!change.holdsFor(nomad)) {
-                    report.add(OTHER_VERSION, "This holds for Nomad " + nomad + ". " + change.about(change.versions()));
                 }
             }
         }
@@ -100,6 +95,19 @@ final class VersionRules {
                     .filter(Map.Entry::getValue)
                     .map(Map.Entry::getKey)
                     .toList();
+        }
+    }
+
+    /** The group has met something that other versions of Nomad do differently on purpose. */
+    static final class OtherVersion implements Rule<GroupFacts> {
+        @Override
+        public void check(GroupFacts facts, Report report) {
+            String nomad = facts.group.nomad();
+            for (VersionFact change : changes(facts, report)) {
+                if (!change.holdsFor(nomad)) {
+                    report.add(OTHER_VERSION, "This holds for Nomad " + nomad + ". " + change.about(change.versions()));
+                }
+            }
         }
 
         private static List<VersionFact> changes(GroupFacts facts, Report report) {

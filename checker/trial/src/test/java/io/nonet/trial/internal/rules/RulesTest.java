@@ -127,8 +127,9 @@ class RulesTest {
                 DependencyRules.DependencyFailure.class,
                 on -> outage().saw(on ? new MissedCalls("g", "db", "why") : new JobObservation.Missed("why")));
         EXAMPLES.put(
-                VersionRules.OtherVersion.class,
+                VersionRules.FixedBug.class,
                 on -> crash().events("t Killing=Template failed" + (on ? " to send signals" : "")));
+        EXAMPLES.put(VersionRules.OtherVersion.class, on -> (on ? drain() : crash()).job("batch", 1));
         EXAMPLES.put(
                 CheckRules.StaleRegistration.class,
                 on -> new ExampleRound(Kind.CRASH, DisturbanceEffect.TAKES_CLIENT_AWAY)
@@ -448,6 +449,17 @@ class RulesTest {
         assertThat(report.has(rule))
                 .as("%s among %s", rule.getSimpleName(), report.findings())
                 .isFalse();
+    }
+
+    @Test
+    void theGapOfAnUnnamedVersionHidesNoKnownBug() {
+        JobTried result = drain().events("t Killing=Template failed to send signals")
+                .mayMeet(LostBehaviour.DRAINED_WORK_IS_REDONE)
+                .verdict();
+
+        assertThat(result.findings())
+                .anyMatch(FindingType.VERSION_NOT_NAMED::matches)
+                .anyMatch(FindingType.OTHER_VERSION::matches);
     }
 
     @Test
