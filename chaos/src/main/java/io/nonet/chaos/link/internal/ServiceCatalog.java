@@ -9,6 +9,7 @@ import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Gateways;
 import io.nonet.cluster.internal.OwnServices;
 import io.nonet.cluster.internal.running.AgentSystems;
+import io.nonet.cluster.internal.running.AnyServer;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Port;
 import java.net.URLEncoder;
@@ -18,8 +19,12 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The services of a cluster's jobs, in Consul and in all of Nomad's namespaces. Asks any server that answers. */
-public record ServiceCatalog(Cluster cluster, AgentSystems systems) {
+public record ServiceCatalog(Cluster cluster, AgentSystems systems, AnyServer anyServer) {
     private static final String SIDECAR = "-sidecar-proxy";
+
+    public ServiceCatalog(Cluster cluster, AgentSystems systems) {
+        this(cluster, systems, new AnyServer());
+    }
 
     /** The names of those that have an instance, in order. */
     public List<String> names() {
@@ -123,18 +128,18 @@ public record ServiceCatalog(Cluster cluster, AgentSystems systems) {
     }
 
     private <T> T consul(Function<ConsulClient, T> call) {
-        return systems.consul()
-                .askAnyServer(
-                        false,
-                        (server, limit) -> call.apply(
-                                cluster.consul(server).withCallTimeout(limit).with(Consistency.STALE)));
+        return anyServer.ask(
+                systems.consul(),
+                false,
+                (server, limit) ->
+                        call.apply(cluster.consul(server).withCallTimeout(limit).with(Consistency.STALE)));
     }
 
     private <T> T nomad(Function<NomadClient, T> call) {
-        return systems.nomad()
-                .askAnyServer(
-                        false,
-                        (server, limit) -> call.apply(
-                                cluster.nomad(server).withCallTimeout(limit).stale()));
+        return anyServer.ask(
+                systems.nomad(),
+                false,
+                (server, limit) ->
+                        call.apply(cluster.nomad(server).withCallTimeout(limit).stale()));
     }
 }

@@ -1,7 +1,5 @@
 package io.nonet.cluster.internal.running;
 
-import static java.util.Objects.requireNonNull;
-
 import io.nonet.client.ApiException;
 import io.nonet.client.AutopilotHealth;
 import io.nonet.client.ClientException;
@@ -35,8 +33,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import org.awaitility.core.ConditionTimeoutException;
@@ -48,8 +44,6 @@ import org.awaitility.core.ConditionTimeoutException;
  * <p>Example: {@code cluster.consulSystem().majorityLeader()}.
  */
 public class AgentSystem {
-    /** The server that has answered {@link #askAnyServer} last. */
-    private final AtomicReference<Optional<NodeSpec>> answeredLast = new AtomicReference<>(Optional.empty());
 
     /** The time limit for other API calls. */
     private static final Duration CALL_LIMIT = Duration.ofSeconds(10);
@@ -168,28 +162,6 @@ public class AgentSystem {
         // Another process may have stopped or started the machine, and the way to it has to know by the next call.
         machines.find(node).ifPresent(Machine::isUp);
         return false;
-    }
-
-    /**
-     * Asks one server after the other until one answers, first the one that has answered last. If none does, it throws the last failure.
-     *
-     * @param needsLeader whether a server keeps the question waiting while it has no leader, so that more time would not help
-     * @param question gets a server and a time limit; must be safe to repeat
-     */
-    public <T> T askAnyServer(boolean needsLeader, BiFunction<NodeSpec, Duration, T> question) {
-        Optional<NodeSpec> last = requireNonNull(answeredLast.getAndSet(Optional.empty()));
-        List<NodeSpec> inOrder = servers().stream()
-                .sorted(Comparator.comparing(server -> !last.equals(Optional.of(server))))
-                .toList();
-        return TimeoutRetry.firstOf(
-                inOrder,
-                shortLimit(),
-                (server, limit) -> {
-                    T answer = question.apply(server, limit);
-                    answeredLast.set(Optional.of(server));
-                    return answer;
-                },
-                server -> needsLeader || !answers(server));
     }
 
     /** Asks only once. It is for a wait on a machine that has just been started. */
@@ -410,7 +382,7 @@ public class AgentSystem {
     }
 
     /** Returns that time limit for any server, since the machines of a cluster are of one kind. */
-    private Duration shortLimit() {
+    Duration shortLimit() {
         return servers().stream()
                 .map(this::shortLimit)
                 .max(Comparator.naturalOrder())

@@ -354,10 +354,6 @@ public final class RunningCluster implements Cluster {
         return exposures;
     }
 
-    public DnsEndpoints dns() {
-        return dns;
-    }
-
     /** Takes other nodes. The machines of those that are gone are forgotten. */
     public void recordNodes(Topology changed) {
         currentTopology.record(changed);

@@ -114,6 +114,7 @@ class AgentSystemTest {
 
     @Test
     void asksFirstTheServerThatHasAnsweredLast() {
+        AnyServer anyServer = new AnyServer();
         List<String> asked = new ArrayList<>();
         Set<String> down = new HashSet<>(Set.of("consul-0"));
         BiFunction<NodeSpec, Duration, String> question = (server, _) -> {
@@ -124,14 +125,14 @@ class AgentSystemTest {
             return server.name();
         };
 
-        assertThat(system.askAnyServer(false, question)).isEqualTo("consul-1");
-        assertThat(system.askAnyServer(false, question)).isEqualTo("consul-1");
+        assertThat(anyServer.ask(system, false, question)).isEqualTo("consul-1");
+        assertThat(anyServer.ask(system, false, question)).isEqualTo("consul-1");
         down.add("consul-1");
-        assertThat(system.askAnyServer(false, question)).isEqualTo("consul-2");
+        assertThat(anyServer.ask(system, false, question)).isEqualTo("consul-2");
         assertThat(asked).containsExactly("consul-0", "consul-1", "consul-1", "consul-1", "consul-0", "consul-2");
 
         down.add("consul-2");
-        assertThatExceptionOfType(MachineException.class).isThrownBy(() -> system.askAnyServer(false, question));
+        assertThatExceptionOfType(MachineException.class).isThrownBy(() -> anyServer.ask(system, false, question));
     }
 
     @Test

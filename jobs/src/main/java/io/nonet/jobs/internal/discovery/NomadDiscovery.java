@@ -17,7 +17,11 @@ public final class NomadDiscovery implements Discovery {
     private final RepeatedWork polling;
     private volatile List<Instance> listed = List.of();
 
-    /** @param hasChecks whether an instance is known to have any, so that it does not count before they have passed */
+    /**
+     * Asks Nomad once, and then follows the service.
+     *
+     * @param hasChecks whether an instance is known to have any, so that it does not count before they have passed
+     */
     public NomadDiscovery(NomadClient nomad, String name, Predicate<Instance> hasChecks) {
         this.nomad = nomad;
         this.service = new NomadService(name, hasChecks);

@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 public final class LoopingSender extends Sender {
     private final RepeatedWork sending;
 
-    /** @param pause between a client's answer and its next request */
+    /** Starts the clients, which pause between an answer and their next request. */
     public LoopingSender(String service, List<Client> clients, Duration pause, Timeline timeline) {
         super(service, timeline);
         this.sending = RepeatedWork.start(

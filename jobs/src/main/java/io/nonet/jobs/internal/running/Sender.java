@@ -40,7 +40,7 @@ public abstract class Sender implements AutoCloseable {
         }
     }
 
-    /** @param sender the name under which the run records it */
+    /** A request that waits for its answer. The run records it under the name of its sender. */
     protected record UnderWay(String sender, long start) {}
 
     protected Sender(String service, Timeline timeline) {

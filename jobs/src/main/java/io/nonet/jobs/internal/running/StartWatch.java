@@ -38,7 +38,6 @@ import java.util.stream.Stream;
  * takes long, reports once what it waits for, such as a failing health check.
  */
 public final class StartWatch {
-
     private static final int MOST_CAUSES = 3;
 
     /**

@@ -17,7 +17,11 @@ public record TaskOutput(RunningJob job, Allocation allocation, String task) {
     /** The most that a message reads of a task that writes without line breaks, or has run for long. */
     private static final int BYTES_IN_A_MESSAGE = 4096;
 
-    /** @throws ClientException if the task's client does not answer, or has removed the allocation */
+    /**
+     * Reads one of the two streams from its beginning.
+     *
+     * @throws ClientException if the task's client does not answer, or has removed the allocation
+     */
     public Stream<String> all(Output output) {
         return lines(job.nomad().allocations().logs(allocation.id(), task, output));
     }

@@ -19,6 +19,7 @@ import java.util.function.Supplier;
  */
 final class PacedSender extends Sender {
     private static final Duration TICK = Duration.ofMillis(20);
+
     private final ProbeClient client;
     private final Supplier<List<Target>> listed;
     private final RequestPace pace;

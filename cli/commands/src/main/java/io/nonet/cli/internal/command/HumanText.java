@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Formats and parses what people type: durations, and the words for the values of options. */
+/** The commands' own texts: when a cluster expires, and the durations and words that options take. */
 public final class HumanText {
     private HumanText() {}
 

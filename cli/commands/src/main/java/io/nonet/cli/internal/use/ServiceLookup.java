@@ -12,6 +12,7 @@ import io.nonet.cluster.MachineException;
 import io.nonet.cluster.internal.Machine;
 import io.nonet.cluster.internal.Parallel;
 import io.nonet.cluster.internal.running.AgentSystem;
+import io.nonet.cluster.internal.running.AnyServer;
 import io.nonet.jobs.internal.discovery.Instance;
 import io.nonet.jobs.internal.discovery.NomadService;
 import io.nonet.jobs.internal.model.JobReader;
@@ -35,7 +36,6 @@ import java.util.stream.Collectors;
  * thread-safe.
  */
 final class ServiceLookup {
-
     private static final String ALL_NAMESPACES = "*";
 
     /**
@@ -50,6 +50,7 @@ final class ServiceLookup {
     }
 
     private final FollowedCluster cluster;
+    private final AnyServer anyServer = new AnyServer();
 
     private final Map<ListedService, NomadService> inNomad = new HashMap<>();
 
@@ -71,7 +72,7 @@ final class ServiceLookup {
     }
 
     private ServiceCatalog catalog() {
-        return new ServiceCatalog(cluster.now(), cluster.now().systems());
+        return new ServiceCatalog(cluster.now(), cluster.now().systems(), anyServer);
     }
 
     /** Returns the services of the jobs that are not stopped, which may have no instance yet. */
@@ -172,7 +173,7 @@ final class ServiceLookup {
 
     private <T> Optional<T> ask(Agent agent, boolean needsLeader, BiFunction<NodeSpec, Duration, T> question) {
         AgentSystem system = cluster.now().systems().of(agent);
-        return ifAnswered(() -> system.askAnyServer(needsLeader, question));
+        return ifAnswered(() -> anyServer.ask(system, needsLeader, question));
     }
 
     private static <T> Optional<T> ifAnswered(Supplier<T> question) {
